@@ -144,14 +144,14 @@ func TestJobsPushAtOnce(t *testing.T) {
 	}
 }
 
-// A commit on the remote gives the edit another effect. The same command then makes the edit anew, for its app alone.
+// A commit on the remote gives the edit another effect. The edit can then be made anew, for its app alone.
 func TestRebasedEditIsCheckedAgain(t *testing.T) {
 	t.Parallel()
 	site := newPlainSite(t)
-	for name, test := range map[string]struct{ file, text, app string }{
-		"a new app reads the file": {"apps/prod.yaml", fmt.Sprintf(plainApplication, "prod", "valueFiles: [app0.yaml]"), "prod"},
+	for name, test := range map[string]struct{ file, text, app, flags string }{
+		"a new app reads the file": {"apps/prod.yaml", fmt.Sprintf(plainApplication, "prod", "valueFiles: [app0.yaml]"), "prod", " --file apps/all.yaml"},
 		"a parameter hides the key": {
-			"apps/all.yaml", fmt.Sprintf(plainApplication, "app0", "{valueFiles: [app0.yaml], parameters: [{name: image, value: 'web:7'}]}"), "app0",
+			"apps/all.yaml", fmt.Sprintf(plainApplication, "app0", "{valueFiles: [app0.yaml], parameters: [{name: image, value: 'web:7'}]}"), "app0", "",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -164,7 +164,7 @@ func TestRebasedEditIsCheckedAgain(t *testing.T) {
 				t.Fatalf("exit %d:\n%s", code, report)
 			}
 			s.mustType("git diff --exit-code origin/main")
-			s.mustType(pushImage)
+			s.mustType(pushImage + test.flags)
 			s.mustType("git -C ../origin.git grep web:0 main -- chart/app0.yaml")
 			s.mustType("git -C ../origin.git grep web:1 main -- apps/all.yaml")
 		})
@@ -187,5 +187,30 @@ func TestConventionalCommits(t *testing.T) {
 		if got := s.mustType(step.line); !strings.Contains(got, step.want) {
 			t.Errorf("%s lacks %q:\n%s", step.line, step.want, got)
 		}
+	}
+}
+
+// A promotion that loses a race reads its source again.
+func TestPromotionIsCheckedAgain(t *testing.T) {
+	t.Parallel()
+	const promote = "kubectl apl set image --from app2 --app app0 --push"
+	site := newPlainSite(t)
+	for name, test := range map[string]struct {
+		values, want string
+		code         int
+	}{
+		"another key": {values: "image: web:9\\nother: 1", want: "web:9"},
+		"another tag": {values: "image: web:8", want: "web:8", code: 2},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := site.copy(t)
+			s.mustType("echo 'image: web:9' >chart/app2.yaml && git commit -qam Release && git push -q && cp -Rp . ../other")
+			s.mustType("cd ../other && printf '" + test.values + "\\n' >chart/app2.yaml && git commit -qam Other && git push -q")
+			if code, report := s.typeLine(promote); code != test.code {
+				t.Fatalf("exit %d:\n%s", code, report)
+			}
+			s.mustType(promote)
+			s.mustType("git -C ../origin.git grep " + test.want + " main -- chart/app0.yaml")
+		})
 	}
 }

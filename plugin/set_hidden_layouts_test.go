@@ -19,6 +19,8 @@ type environment struct {
 	// folder of applications builds.
 	overlay, applications string
 	valueFiles            []string
+	// ownFiles holds those of valueFiles that no other environment reads, if there can be several.
+	ownFiles []string
 	// sharesOverlay is true if the app is one cluster of a set, whose unknown clusters build the same overlay.
 	sharesOverlay bool
 	// isBuiltOn is true if another environment has this one below it, as staging can have production.
@@ -39,7 +41,7 @@ type hiddenLayout struct {
 }
 
 const (
-	layoutKinds = 4
+	layoutKinds = 5
 	webChart    = "charts/web"
 	webDefaults = "image: shop:v2\nreplicas: 2\nlevel: '2'\nresources:\n  limits:\n    memory: 2Gi\nhost: web\nnodeSelector: {}\ntolerations: []\npodAnnotations: {}\n"
 )
@@ -50,7 +52,7 @@ func newHiddenLayout(seed int) *hiddenLayout {
 	l.files["other/settings.yaml"] = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: other}\n"
 	names := []string{"staging", "prod", "dev", "edge", "blue"}
 	l.Shuffle(len(names), func(i, j int) { names[i], names[j] = names[j], names[i] })
-	[]func([]string){l.addDeployments, l.addValueFiles, l.addPatchedApplications, l.addRollouts}[seed%layoutKinds](names[:2+l.IntN(3)])
+	[]func([]string){l.addDeployments, l.addValueFiles, l.addPatchedApplications, l.addRollouts, l.addLayeredValues}[seed%layoutKinds](names[:2+l.IntN(3)])
 	for i, e := range l.environments {
 		if e.app == e.overlay && (l.hasSetByName || e.isBuiltOn) { // The folder has the name of a set, or is no outermost one.
 			l.environments[i].app = ""

@@ -47,10 +47,11 @@ func repeatedEdits() []repeatedEdit {
 }
 
 // After set, each environment that was not named has the same objects, whatever git shows of it. An overlay is hardly ever refused.
+// If an own file has the line, no second one is added.
 // The same holds for a promotion from another environment.
 // HIDDEN_SEEDS is the number of repositories, and JUDGE_PLUGIN another build of the plugin.
 func TestSetLeavesOtherEnvironmentsAlone(t *testing.T) {
-	seeds := fixture.Must(strconv.Atoi(cmp.Or(os.Getenv("HIDDEN_SEEDS"), "44")))
+	seeds := fixture.Must(strconv.Atoi(cmp.Or(os.Getenv("HIDDEN_SEEDS"), "55")))
 	if part.IsQuick() {
 		seeds = layoutKinds
 	}
@@ -107,6 +108,7 @@ func (r *remoteRepo) setTwice(t *testing.T, l *hiddenLayout, named environment, 
 	before := r.withFiles(t, l.outside).objectsOfAll(t, l.environments)
 	for i, argument := range []string{edit.first, edit.second} {
 		head := strings.TrimSpace(git.Git(t, "rev-parse", "HEAD"))
+		hasLine := r.ownFileWithLine(t, named, edit)
 		code, out := r.runAnyBuild(t, "set", edit.subcommand, l.workload, argument, "--app", named.app, "--write")
 		whole := r.withFiles(t, l.outside)
 		after := whole.objectsOfAll(t, l.environments)
@@ -132,6 +134,9 @@ func (r *remoteRepo) setTwice(t *testing.T, l *hiddenLayout, named environment, 
 			}
 		}
 		isRemoval := !strings.Contains(argument, "7")
+		if hasLine != "" && !isRemoval {
+			changedOnlyLine(t, git, head, hasLine)
+		}
 		if added := git.Git(t, "diff", "--name-only", "--diff-filter=A", head); i > 0 && !isRemoval && added != "" {
 			t.Errorf("the second edit has added %s", added)
 		}

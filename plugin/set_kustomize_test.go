@@ -172,8 +172,8 @@ func TestSetWithoutAChart(t *testing.T) {
 		"a copied list":    {files{"base/web.yaml": plainWeb + "      tolerations: [key: a]\n"}, taint, "^OK.*has a copy of tolerations", newPatch},
 		"a shared folder":  {sharedFolder, memory, "^Refused.*kustomization.yaml would set this for both prod and test.*--file prod/kustomization.yaml", ""},
 		"with that file":   {sharedFolder, memory + " --file prod/kustomization.yaml", "^OK.* 2 apps", newPatch},
-		"its image":        {sharedFolder, image, `^OK: this changes 1 object.*kustomize.images.*shop:v3`, "apps/prod.yaml"},
-		"its replicas":     {sharedFolder, "set replicas prod 5", "^OK: this changes 1 object.*count: 5", "apps/prod.yaml"},
+		"its image":        {sharedFolder, image, `^Warning: two apps apply the same object.*kustomize.images.*shop:v3`, "apps/prod.yaml"},
+		"its replicas":     {sharedFolder, "set replicas prod 5", "^Warning: two apps apply the same object.*count: 5", "apps/prod.yaml"},
 		"shared manifests": {sharedManifests, image, "^Refused.*plain/web.yaml:13 sets this for both prod and test.*--file plain/web.yaml", ""},
 		"an override file": {files{"prod/.argocd-source.yaml": "kustomize: {images: ['shop:v1']}\n"}, image, "^Refused.*Image Updater", ""},
 		"two apps of one overlay": {
@@ -185,7 +185,7 @@ func TestSetWithoutAChart(t *testing.T) {
 		},
 		"an unknown kind": {
 			files{"base/web.yaml": strings.NewReplacer("apps/v1", "apps.openshift.io/v1", "Deployment", "DeploymentConfig").Replace(plainWeb)},
-			"set env --all LEVEL=3", "^Warning: apps outside git may read base/web.yaml.* 2 apps", "base/web.yaml",
+			"set env --all LEVEL=3", "^Refused.*a patch would replace a whole list.*--file base/web.yaml", "",
 		},
 		"with all its apps":    {nil, memory + " --app test", "^OK.* 2 apps.*overrides base/web.yaml:19", newPatches},
 		"with its file":        {nil, memory + " --file base/web.yaml", "^OK.* 2 apps", "base/web.yaml"},

@@ -45,23 +45,38 @@ func TestEditGoesToOwnFiles(t *testing.T) {
 		"nor a base that is linked into the overlay": {
 			files: with(overlays, files{overlay: "resources: [base]\n"}), links: files{"staging/base": "../base"}, want: "^OK", changed: overlay,
 		},
-		"a folder that the path reaches through a link, with a warning": {
-			files: with(overlays, files{"staging.yaml": teamApplication("staging", folderSource("current/staging"))}), links: files{"current": "."},
-			want: "^Warning: apps outside git may read " + overlay, changed: overlay,
+		"nor a base below the path": {
+			files: files{"staging/base/web.yaml": plainWeb, "staging/base/kustomization.yaml": "resources: [web.yaml]\n", overlay: "resources: [base]\n"},
+			want:  "^OK.*overrides staging/base/web.yaml:6", changed: overlay,
 		},
-		"an Application that an overlay takes from a base, with a warning": {
+		"a second source whose path is for no environment": {
+			files: files{"all/web.yaml": plainWeb, "staging/a.yaml": previewtest.ConfigMap("a", "a"), "staging.yaml": teamApplication("staging", folderSource("all"), folderSource("staging"))},
+			want:  "^Refused.*file-not-own.*--file all/web.yaml",
+		},
+		"a folder that an Application with a typo names": {
+			files: files{"staging/web.yaml": plainWeb, "prod.yaml": teamApplication("prod", folderSource("staging")) + " \tproject: a\n"}, want: notWritten + "staging/web.yaml",
+		},
+		"each place has its command, the likeliest first": {
+			files: with(ofChart, files{"eu.yaml": "", "staging.yaml": teamApplication("staging", folderSource("web, helm: {valueFiles: [/all.yaml, /eu.yaml]}"))}),
+			want:  "^Refused.*run: kubectl apl set replicas deployment/web 5 .*--file all.yaml .*--file eu.yaml .*--file staging.yaml",
+		},
+		"a folder that the path reaches through a link": {
+			files: with(overlays, files{"staging.yaml": teamApplication("staging", folderSource("current/staging"))}), links: files{"current": "."},
+			want: "^Refused.*file-not-own.*--file " + overlay,
+		},
+		"an Application that an overlay takes from a base": {
 			files: with(chart, files{
 				"staging.yaml": teamApplication("overlay", folderSource("staging")), "prod/kustomization.yaml": "resources: [web.yaml]\n",
 				"prod/web.yaml": teamApplication("staging", folderSource("web, helm: {valuesObject: {replicas: 3}}")),
 				overlay:         "resources: [../prod]\npatches: [{target: {name: staging}, patch: '- {op: add, path: /spec/destination/namespace, value: b}'}]\n",
 			}),
-			want: "^Warning: apps outside git may read prod/web.yaml", changed: "prod/web.yaml",
+			want: notWritten + "prod/web.yaml",
 		},
 
 		"an overlay that a laptop builds on": {
-			files: with(overlays, files{"laptop/kustomization.yaml": "resources: [../staging]\n"}), want: notWritten + overlay + "; if nothing deploys laptop, add it",
+			files: with(overlays, files{"laptop/kustomization.yaml": "resources: [../staging]\n"}), want: "^Refused.*if nothing deploys laptop, add it.*--file " + overlay,
 		},
-		"or the top folder": {files: with(overlays, files{"kustomization.yaml": "resources: [staging]\n"}), want: notWritten + ".* as in /kustomization.yaml"},
+		"or the top folder": {files: with(overlays, files{"kustomization.yaml": "resources: [staging]\n"}), want: "^Refused.* as in /kustomization.yaml.*--file "},
 		"unless that is ignored": {
 			files: with(overlays, files{"kustomization.yaml": "resources: [staging]\n", ".apl.yaml": "preview: {ignore: [/kustomization.yaml]}"}), want: "^OK", changed: overlay,
 		},
@@ -70,9 +85,9 @@ func TestEditGoesToOwnFiles(t *testing.T) {
 				"staging.yaml": teamApplication("site", folderSource("here")), "apps/staging.yaml": teamApplication("staging", folderSource("staging")),
 				"apps/kustomization.yaml": "resources: [staging.yaml]\n", "here/kustomization.yaml": "resources: [../apps]\n", "there/kustomization.yaml": "resources: [../apps]\n",
 			}),
-			want: notWritten + overlay + "; if nothing deploys there, add it",
+			want: "^Refused.*if nothing deploys there, add it.*--file " + overlay,
 		},
-		"an overlay that a link leads to": {files: overlays, links: files{"prod": "staging"}, want: notWritten + overlay + "; if nothing deploys prod, add it"},
+		"an overlay that a link leads to": {files: overlays, links: files{"prod": "staging"}, want: "^Refused.*if nothing deploys prod, add it.*--file " + overlay},
 		"unless the link is ignored": {
 			files: with(overlays, files{".apl.yaml": "preview: {ignore: [/prod/]}"}), links: files{"prod": "staging"}, want: "^OK", changed: overlay,
 		},
@@ -113,6 +128,35 @@ func TestEditGoesToOwnFiles(t *testing.T) {
 	}
 }
 
+// The next sync of the other app would take the edit back.
+func TestEditOfAnObjectThatAnotherAppApplies(t *testing.T) {
+	files := previewtest.Files{"a/web.yaml": plainWeb, "b/web.yaml": plainWeb}
+	for _, name := range []string{"a", "b"} {
+		files["apps/"+name+".yaml"] = teamApplication(name, folderSource(name+", directory: {recurse: true}"))
+		files[name+"/web.yaml"] = strings.Replace(plainWeb, "name: web", "name: web\n  namespace: shop", 1)
+	}
+	newRemoteRepo(t, files).expect(t, "set replicas deployment/web 5 --app a --offline", 0, "^Warning.*the app b applies it too")
+}
+
+// Each root is the installation of one cluster, although their files share a folder.
+func TestRootsWithTheSameApplications(t *testing.T) {
+	files := previewtest.Files{}
+	for _, name := range []string{"staging", "prod"} {
+		files["roots/"+name+".yaml"] = teamApplication("root-"+name, folderSource("apps/"+name))
+		files["apps/"+name+"/web.yaml"] = teamApplication("web", folderSource(name))
+		files[name+"/web.yaml"] = previewtest.ConfigMap("web", name)
+	}
+	newRemoteRepo(t, files).expect(t, "validate --fail-on warning --offline", 0, "")
+}
+
+func TestGetListsOwnFiles(t *testing.T) {
+	r := newRemoteRepo(t, previewtest.Join(previewtest.Chart("web", "", ""), previewtest.Files{
+		"test/a.yaml": "", "test/b.yaml": "", "eu.yaml": "",
+		"apps/test.yaml": teamApplication("test", folderSource("web, helm: {valueFiles: [/test/a.yaml, /test/b.yaml, /eu.yaml]}")),
+	}))
+	r.expect(t, "get -o wide --offline", 0, " test/b.yaml,test/a.yaml ")
+}
+
 // The map does not know which value files the chart of a mirror's app has. The preview says that the edit can affect that app.
 func TestEditThatCanAffectAnotherAppIsRefused(t *testing.T) {
 	source := folderSource("web, helm: {valueFiles: [values-test.yaml]}")
@@ -150,4 +194,15 @@ func TestAdviceForALowerFileHasNoSecret(t *testing.T) {
 		"all.yaml":  "word: b\n", "envs/test.yaml": "", "apps/test.yaml": teamApplication("test", folderSource("web, helm: {valueFiles: [/all.yaml, /envs/test.yaml]}")),
 	}))
 	r.expect(t, "values test --set word=Xk3pQ9wLz7Rb2Nf8 --offline", 0, "run the same command with --file all.yaml$")
+}
+
+// A killed run leaves its new patch and its kustomization in the work tree.
+func TestPatchOfAKilledRun(t *testing.T) {
+	const edit = "set resources deployment/web --limits=memory=70Gi --app prod --offline --write"
+	r, git := newRepoWithAuthor(t, overlayFiles("staging", "prod"))
+	r.expect(t, edit, 0, "")
+	want := git.Git(t, "rev-parse", "HEAD^{tree}")
+	git.Git(t, "reset", "-q", "--soft", "HEAD~")
+	r.expect(t, edit, 0, "Committed 2 files")
+	fixture.Same(t, "the files", git.Git(t, "rev-parse", "HEAD^{tree}")+git.Git(t, "status", "--porcelain"), want)
 }

@@ -43,6 +43,7 @@ func TestPromote(t *testing.T) {
 		cronJob   = "---\napiVersion: batch/v1\nkind: CronJob\nmetadata: {name: report}\nspec:\n  schedule: '@daily'\n  jobTemplate: {spec: {template: {spec: %s}}}\n"
 		withInit  = "{restartPolicy: Never, containers: [{name: main, image: 'report:%[1]d'}], initContainers: [{name: wait, image: 'wait:%[1]d'}]}"
 		database  = "---\napiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nmetadata: {name: db}\nspec: {instances: 1, imageName: 'postgres:17.%d'}\n"
+		scaledJob = "---\napiVersion: keda.sh/v1alpha1\nkind: ScaledJob\nmetadata: {name: job}\nspec:\n  jobTargetRef: {template: {spec: {containers: [{name: main, image: shop}]}}}\n"
 		generated = "Xk3pQ9wLz7Rb2Nf8"
 	)
 	digest := "sha256:" + strings.Repeat("a", 64)
@@ -96,7 +97,7 @@ func TestPromote(t *testing.T) {
 			files: plain(webAs("web", "shop:2")+webAs("mail", "mail:1"), webAs("web", "shop:1")+webAs("bill", "bill:1")),
 			want:  "^OK.*LEFT ALONE.* prod deployment/bill main staging deployment/mail main", images: "shop:2 bill:1",
 		},
-		"no partner at all": {files: plain(webAs("mail", "mail:1"), webAs("web", "shop:1")), want: "^Warning: no container has a partner in staging"},
+		"no partner at all": {files: plain(webAs("mail", "mail:1"), webAs("web", "shop:1")), code: 1, want: "^Refused.*no container has a partner in staging"},
 		"only the named workload": {
 			files: plain(webAs("web", "shop:2")+webAs("job", "shop:3"), twoShops), args: "deployment/web " + promote, want: "^OK", images: "shop:2 shop:1",
 		},
@@ -107,7 +108,17 @@ func TestPromote(t *testing.T) {
 			files: overlays(webAs("web", "shop"), "images: [{name: shop, digest: '"+digest+"'}]", "images:\n- name: shop\n  newTag: '1'\n"), want: "^OK", images: "shop@" + digest,
 		},
 		"a tag in place of a digest": {
-			files: overlays(webAs("web", "shop"), "images: [{name: shop, newTag: '2'}]", "images:\n- name: shop\n  digest: "+digest+"\n"), want: "^OK", images: "shop:2",
+			files: overlays(webAs("web", "shop"), "images: [{name: shop, newTag: '2'}]", "images:\n- name: shop\n  digest: "+digest+"\n"), code: 1, want: "^Refused.*would lose its digest",
+		},
+		"a tag that can move": {files: plain(webAs("web", "shop:latest"), webAs("web", "shop:1")), code: 1, want: "^Refused.*can move"},
+		"a custom resource of an unknown kind": {
+			files: overlays(webAs("web", "shop")+scaledJob, "images: [{name: shop, newTag: '2'}]", "images: [{name: shop, newTag: '1'}]"),
+			want:  "^OK", images: "shop:2 shop:2", //nolint:dupword // Both containers get the tag.
+		},
+		"a held job in a second source": {
+			files: with(plain(webAs("web", "shop:2"), webAs("web", "shop:1")), files{
+				"prod-jobs/all.yaml": webAs("job", "shop:0"), "apps/prod.yaml": teamApplication("prod", folderSource("prod"), folderSource("prod-jobs")),
+			}), want: "^OK.*LEFT ALONE.*deployment/job", images: "shop:2 shop:0",
 		},
 		"a chart with two tags of one image": {files: charts(ownTag, "tag: '2'\njobTag: '3'", "tag: '1'\njobTag: '1'"), want: "^OK", images: "shop:2 shop:3"},
 		"a chart with a key for the digest": {

@@ -5,9 +5,12 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
@@ -71,11 +74,38 @@ func (o *valuesOptions) stepToLowerFile(file string, edits *appedit.Edits) strin
 	return step + o.runWithFile(file, edits)
 }
 
+// stepsToNameFile returns a command with --file for each place that can take a refused edit.
+func (o *valuesOptions) stepsToNameFile(edits *appedit.Edits) (steps []string) {
+	unplaced := group.Where(edits.Apps, func(a *appedit.EditResult) bool { return a.NoPlace != nil })
+	places := group.Where(edits.PlacesToName(), func(place argoapps.Place) bool { return place.File != o.argo.file })
+	if len(places) == 0 && len(unplaced) > 0 && len(edits.Apps) > 1 {
+		return []string{"edit " + unplaced[0].App + " apart from the other apps, since no one file takes all their edits"}
+	}
+	for _, place := range places {
+		purpose := "if no app outside git reads the file"
+		switch {
+		case place.IsUnapplied():
+			purpose = "to change the Application, and then apply it by hand"
+		case place.UnknownAppsOf != "":
+			purpose = "to change the app on all clusters"
+		case place.IsShared():
+			purpose = "to change the " + finding.Count(len(place.Apps), "app") + " that read the file"
+		case place.IsMissing():
+			purpose = "to create the file"
+		}
+		steps = append(steps, purpose+", "+o.runWithFile(place.File, edits))
+	}
+	return steps
+}
+
 // runWithFile returns the advice to run the same command with --file. It spells out the command, unless that would show a secret.
 func (o *valuesOptions) runWithFile(file string, edits *appedit.Edits) string {
 	flag := "--file " + phrase.ShellQuote(file)
 	command, canShow := o.typedCommand()
-	if !canShow || slices.ContainsFunc(o.advisor().typed, edits.HasSecretIn) {
+	hasSecret := func(argument string) bool {
+		return edits.HasSecretIn(argument) || move.HasSecret(secret.New(), argument)
+	}
+	if !canShow || slices.ContainsFunc(o.advisor().typed, hasSecret) {
 		return "run the same command with " + flag
 	}
 	return "run: " + command + " " + flag

@@ -63,6 +63,7 @@ func (o *valuesOptions) editReport(edits *appedit.Edits) *report.Report {
 	}
 	r := o.view().Edits(edits)
 	r.Summary = phrase.Join(" ", o.caution, o.preface)
+	r.Next = append(o.stepsToNameFile(edits), r.Next...)
 	if file := edits.LowerFile(); file != "" {
 		r.Next = append(r.Next, o.stepToLowerFile(file, edits))
 	}

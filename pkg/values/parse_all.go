@@ -92,3 +92,21 @@ func (d *Document) locateInParts(path Path) (line, column, depth int) {
 	}
 	return line, column, depth
 }
+
+// LineInLaterDocument returns the line at which a file sets a path after its first YAML document, or 0. A value above the path
+// that is no map sets it too.
+func LineInLaterDocument(name string, text []byte, path Path) int {
+	if !bytes.Contains(text, []byte("\n---")) {
+		return 0
+	}
+	parts, _ := parseParts(name, text) // Helm 4 reads no value of an invalid file.
+	parts = slices.DeleteFunc(parts, func(part *Document) bool { return part.root == nil })
+	for _, part := range parts[min(1, len(parts)):] {
+		line, _, depth := part.Locate(path)
+		value, _ := Lookup(part.Values, path[:depth])
+		if _, isMap := value.(map[string]any); depth == len(path) || (depth > 0 && !isMap) {
+			return line + part.above
+		}
+	}
+	return 0
+}

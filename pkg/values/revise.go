@@ -1,6 +1,8 @@
 package values
 
 import (
+	"bytes"
+	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
@@ -14,6 +16,8 @@ const maxRevisions = 1000
 //
 // A replaced string keeps its quotes, and new lines are indented like the others. A value is changed at its anchor if all its
 // aliases are wanted that way too.
+//
+// A file whose name ends in .json stays JSON.
 //
 // A list item that moves or is deleted takes its comments along. If the text ends in a block scalar without a final
 // newline, and a line has to follow it, the scalar gets the indicator "-", so that it keeps its value.
@@ -50,6 +54,11 @@ func Revise(name string, text []byte, want map[string]any) ([]byte, error) {
 		text = edited
 	}
 	return nil, &Error{Name: name, Message: fmt.Sprintf("more than %d values would be changed", maxRevisions)}
+}
+
+// IsJSON reports whether a file has the name and the text of JSON. Helm reads it as YAML, but other programs may not.
+func IsJSON(name string, text []byte) bool {
+	return strings.HasSuffix(name, ".json") && json.Valid(bytes.TrimPrefix(text, []byte("\ufeff")))
 }
 
 // change sets or adds the value at a path.
@@ -177,7 +186,11 @@ func (c change) apply(doc *Document, text string, isWanted func(map[string]any) 
 	body := strings.TrimPrefix(text, "\ufeff")
 	r := &reviser{change: c, doc: doc, lines: strings.SplitAfter(body, "\n"), deletedLines: map[int]bool{}}
 	r.style = r.indentation()
+	r.isJSON = IsJSON(doc.Name, []byte(text))
 	candidates := r.candidates()
+	if r.isJSON {
+		candidates = slices.DeleteFunc(candidates, func(candidate string) bool { return !IsJSON(doc.Name, []byte(candidate)) })
+	}
 	name, warnings, comments := doc.Name, len(doc.Warnings), commentWords(doc, r.deletedLines)
 	*doc = Document{} // free the nodes, which take 30 times the size of the text
 	for _, candidate := range slices.Compact(candidates) {

@@ -66,7 +66,11 @@ func (r *reviser) addInline(at region) {
 	end = len(strings.TrimRight(rest[:end], " \t"))
 	for _, text := range inline(r.value) {
 		if last := r.path[len(r.path)-1]; !last.IsIndex {
-			text = scalarText(last.Key) + ": " + text
+			text = r.keyText(last.Key) + ": " + text
+		}
+		if r.isJSON && len(n.Content) > 0 && n.Content[0].Line > n.Line { // Each entry has its own line.
+			first := n.Content[0]
+			r.put(first.Line-1, first.Line-1, r.doc.lines[first.Line-1][:first.Column-1]+text+",\n")
 		}
 		if len(n.Content) > 0 {
 			r.splice(line, column+end-1, column+end-1, ", "+text)
@@ -74,4 +78,12 @@ func (r *reviser) addInline(at region) {
 		}
 		r.splice(line, column+1, column+1, text)
 	}
+}
+
+// keyText returns a key as a flow map has it.
+func (r *reviser) keyText(key string) string {
+	if spellings := inline(key); r.isJSON {
+		return spellings[len(spellings)-1]
+	}
+	return scalarText(key)
 }

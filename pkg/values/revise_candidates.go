@@ -18,6 +18,7 @@ type reviser struct {
 	out   []string
 	// deletedLines holds the lines, from 0, of the list items that go with their comments.
 	deletedLines map[int]bool
+	isJSON       bool
 }
 
 // region is a value and the range of lines that it may occupy.

@@ -30,6 +30,8 @@ type EditRequest struct {
 	Reason string
 	// From is the app whose values the edit copies, or "". The commit message names it.
 	From string
+	// FromApplication is the Application of From. A push that loses a race stops if the remote has changed its images.
+	FromApplication string
 	// Mark is a last line for the commit message, or "".
 	Mark string
 	// Command is the same for two runs that ask for the same edit, however they write it. See Unfinished.

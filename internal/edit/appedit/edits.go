@@ -200,9 +200,6 @@ func (r Repo) editOne(ctx context.Context, a App, files FileEdit, request EditRe
 	}
 	edited.isForUpgrade = isForUpgrade
 	edited.noteBranch(ctx)
-	if r.File == "" {
-		edited.warnOfLowerFiles()
-	}
 	return edited, nil
 }
 

@@ -134,6 +134,7 @@ func (e *Edits) compare(ctx context.Context, repo Repo, request EditRequest, bas
 	if request.Write.Push {
 		known.Workers = nil // The repo may be closed before the push.
 		e.Override.shown = newShownEffect(report, options, known)
+		e.Override.shown.from = request.FromApplication
 	}
 	return report, nil
 }

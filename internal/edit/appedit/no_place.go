@@ -3,6 +3,7 @@ package appedit
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
@@ -10,6 +11,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
+
+// RuleNotOwn explains why a file that is not its app's own takes no edit.
+const RuleNotOwn = "file-not-own"
 
 // NoPlace describes an edit that no layer of the app can take. Secrets are masked.
 type NoPlace struct {
@@ -20,6 +24,9 @@ type NoPlace struct {
 	Remove []string `json:"remove,omitempty"`
 	// Places holds the places that could have the values, lowest precedence first.
 	Places []argoapps.Place `json:"places"`
+
+	// nameable holds those of them that --file can name, the likeliest first.
+	nameable []argoapps.Place
 }
 
 // unplacedEdit holds the changes that no layer can take, with the cause.
@@ -45,11 +52,13 @@ func (u *unplacedEdit) describe(after App, hidden Hider) *NoPlace {
 	if u == nil {
 		return nil
 	}
-	described := &NoPlace{Reason: u.cause.Error(), Places: u.cause.Places, Remove: keyNames(after.Detector, u.unset)}
+	described := &NoPlace{Reason: u.cause.Error(), Places: u.cause.Places, Remove: keyNames(after.Detector, u.unset), nameable: u.cause.Nameable()}
 	if decides := u.cause.Decides; decides != nil {
 		why := cmp.Or(decides.Obstacle, "no later place can take the edit")
 		if decides.IsShared() {
 			why = "other apps read it"
+		} else if decides.IsLower() {
+			why = "it is not the app's own"
 		}
 		described.Reason = fmt.Sprintf("%s sets %s, and %s", decides, hidden.Path(itempath.Of(u.cause.Key)), why)
 	}
@@ -66,4 +75,31 @@ func (u *unplacedEdit) describe(after App, hidden Hider) *NoPlace {
 		described.Values = string(text)
 	}
 	return described
+}
+
+// PlacesToName returns the places with which --file lets a refused command make its whole edit, the likeliest first. Each file
+// has one place.
+func (e *Edits) PlacesToName() (places []argoapps.Place) {
+	var choices [][]argoapps.Place
+	for _, edited := range e.Apps {
+		switch {
+		case edited.NoPlace != nil:
+			choices = append(choices, edited.NoPlace.nameable)
+		case edited.Changes: // With --file, it could not write its own files.
+			return nil
+		}
+	}
+	if e.Objects != nil {
+		for _, missed := range e.Objects.Missed {
+			choices = append(choices, missed.Nameable)
+		}
+	}
+	for _, place := range slices.Concat(choices[:min(1, len(choices))]...) {
+		hasFile := func(other argoapps.Place) bool { return other.File == place.File }
+		lacksFile := func(others []argoapps.Place) bool { return !slices.ContainsFunc(others, hasFile) }
+		if lacksFile(places) && !slices.ContainsFunc(choices, lacksFile) {
+			places = append(places, place)
+		}
+	}
+	return places
 }

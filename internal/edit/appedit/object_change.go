@@ -1,5 +1,7 @@
 package appedit
 
+import "github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
+
 // This file has what package objects adds to the report of an edit.
 
 // ObjectChange says how the objects that a user has named get their wanted fields.
@@ -51,6 +53,8 @@ type MissedField struct {
 	Next string `json:"next,omitempty"`
 	// Images holds the images in the field that do not move to their mirror.
 	Images []string `json:"images,omitempty"`
+	// Nameable holds the places that would take the field with --file.
+	Nameable []argoapps.Place `json:"-"`
 }
 
 // MovedImage is an image of an app that moves to a mirror.

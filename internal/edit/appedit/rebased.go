@@ -9,13 +9,16 @@ import (
 	"os"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
 // shownEffect is the effect that the report of an edit has shown, with what it takes to preview the edit again. Any new
@@ -25,8 +28,10 @@ type shownEffect struct {
 	byApp map[string]string
 	// isComplete is true if the report has compared the objects of each app that the edit concerns.
 	isComplete bool
-	options    source.Options
-	request    preview.Request
+	// from is EditRequest.FromApplication.
+	from    string
+	options source.Options
+	request preview.Request
 }
 
 func newShownEffect(report *result.Report, options source.Options, request preview.Request) *shownEffect {
@@ -51,13 +56,61 @@ func effectsByApp(report *result.Report) map[string]string {
 
 // otherEffectError means that an edit does something else on top of the remote's commits than its report has shown.
 type otherEffectError struct {
-	apps []string
+	// what follows "after the remote's new commits".
+	what string
 	// remote is the newest commit of the remote.
 	remote string
 }
 
-func (e otherEffectError) Error() string {
-	return "after the remote's new commits, the edit has another effect on " + phrase.List(e.apps, 3)
+func (e otherEffectError) Error() string { return "after the remote's new commits, " + e.what }
+
+// checkSource returns an otherEffectError unless the source of a promotion has the same images in a rebased commit as in the commit
+// at which it was read.
+func (s *shownEffect) checkSource(ctx context.Context, read, parent, rebased string) error {
+	if s.from == "" {
+		return nil
+	}
+	sides, err := source.OpenRebased(ctx, s.options, read, rebased)
+	if err != nil {
+		return fmt.Errorf("read the remote's new commits: %w", err)
+	}
+	defer sides.Close()
+	request, isSame := s.request, false
+	request.Assumed = append(slices.Clip(request.Assumed), s.from)
+	request.FetchFor = []string{s.from}
+	request.Inspect = func(pairs []*graph.Pair) {
+		at := slices.IndexFunc(pairs, func(p *graph.Pair) bool { return p.Name() == s.from && !p.IsSet() })
+		isSame = at >= 0 && hasSameImages(ctx, pairs[at])
+	}
+	if _, err := preview.Run(ctx, sides, request); err != nil {
+		return fmt.Errorf("read %s in the remote's new commits: %w", s.from, err)
+	}
+	if !isSame {
+		return otherEffectError{what: s.from + " has other images than the edit has copied", remote: parent}
+	}
+	return nil
+}
+
+// hasSameImages reports whether an app has the same containers on both sides, with the same images.
+func hasSameImages(ctx context.Context, p *graph.Pair) bool {
+	if p.Before == nil || p.After == nil {
+		return false
+	}
+	if p.SameInput() {
+		return true
+	}
+	var sides [2][]promotion.Container
+	for i, n := range []*graph.Node{p.Before, p.After} {
+		texts, err := n.Objects(ctx)
+		if err != nil {
+			return false
+		}
+		objects, _ := manifest.Objects(texts) // An invalid document has no containers.
+		for _, o := range objects {
+			sides[i] = append(sides[i], promotion.ContainersOf(o)...)
+		}
+	}
+	return slices.Equal(sides[0], sides[1])
 }
 
 // check previews a rebased commit, and returns an otherEffectError unless it has the shown effect.
@@ -78,7 +131,7 @@ func (s *shownEffect) check(ctx context.Context, parent, commit string) error {
 	if len(differing) == 0 {
 		return nil
 	}
-	return otherEffectError{apps: slices.Sorted(maps.Keys(differing)), remote: parent}
+	return otherEffectError{what: "the edit has another effect on " + phrase.List(slices.Sorted(maps.Keys(differing)), 3), remote: parent}
 }
 
 // dropIfOtherEffect takes the results of a write. After an otherEffectError, it replaces the commit of this run with the

@@ -127,6 +127,7 @@ func (r Repo) placeInStack(ctx context.Context, before App, request valuesedit.R
 	unset, errPlace := before.stack.Unset(ctx, request.Unset, r.scope())
 	if errPlace == nil {
 		start = before.WithStack(unset.Stack)
+		errPlace = start.stack.CheckRemoval(request.Remove, r.scope())
 	}
 	wanted, applied, err := r.wantedValues(ctx, start, request)
 	if err != nil {

@@ -82,7 +82,7 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 	const (
 		own        = "valueFiles: [/" + sharedFile + ", /" + ownFile + "]\n"
 		shared     = "valueFiles: [/" + sharedFile + "]\n"
-		twoOwn     = "valueFiles: [/" + ownFile + ", /values/last.yaml]\n"
+		twoOwn     = "valueFiles: [/" + ownFile + ", /values/shop-last.yaml]\n"
 		components = "valueFiles: [/common/mail.yaml, /prod/auth.yaml, /prod/reports.yaml]\n"
 		optional   = "ignoreMissingValueFiles: true\nvalueFiles: "
 		parameter  = "parameters:\n- name: size\n  value: big # Raised.\n"
@@ -90,8 +90,8 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 	)
 	type files = previewtest.Files
 	wrapper := files{
-		"own/values.yaml": "sub:\n  limit: 1\n  other: 1\n", "own/charts/sub/Chart.yaml": "{apiVersion: v2, name: sub, version: 1.0.0}\n",
-		"own/Chart.yaml": "{apiVersion: v2, name: own, version: 1.0.0, dependencies: [{name: sub, version: 1.0.0}]}\n",
+		"shop/values.yaml": "sub:\n  limit: 1\n  other: 1\n", "shop/charts/sub/Chart.yaml": "{apiVersion: v2, name: sub, version: 1.0.0}\n",
+		"shop/Chart.yaml": "{apiVersion: v2, name: shop, version: 1.0.0, dependencies: [{name: sub, version: 1.0.0}]}\n",
 	}
 	applied := files{"root.yaml": previewtest.App("root", "path: .")}
 	ofComponents := files{
@@ -108,71 +108,79 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 		return files{appsFile: fmt.Sprintf(set, previewtest.URL, valueFiles)}
 	}
 	for name, tc := range map[string]struct {
-		// chart is web unless it is set. Only shop uses the chart own.
+		// chart is web unless it is set. Only shop uses the chart shop.
 		chart, helm, file string
 		files             files
 		// request is --set size=new unless it is set.
 		request *valuesedit.Request
 		want    []string
-		// wantNote is in the notes or is RuleNotOwn. wantNoPlace is in the reason for a refusal, and wantError in the error.
+		// wantNote is in the notes. wantNoPlace is in the reason for a refusal, and wantError in the error.
 		wantNote, wantNoPlace, wantError string
 	}{
-		"the last value file":                 {helm: twoOwn, want: []string{"values/last.yaml +size: new"}},
-		"also if an earlier one sets the key": {helm: twoOwn, files: files{ownFile: "size: a\n"}, want: []string{"values/last.yaml +size: new"}},
-		"the file of the component that sets the key": {
+		"the last value file":                 {helm: twoOwn, want: []string{"values/shop-last.yaml +size: new"}},
+		"also if an earlier one sets the key": {helm: twoOwn, files: files{ownFile: "size: a\n"}, want: []string{"values/shop-last.yaml +size: new"}},
+		"the own file that sets the key": {
 			helm: components, files: ofComponents, request: new(setting("auth.size=2")), want: []string{"prod/auth.yaml -size: 1", "prod/auth.yaml +size: 2"},
 		},
 		"or that has most of its path": {helm: components, files: ofComponents, request: new(setting("auth.limits.memory=2")), want: []string{"prod/auth.yaml +memory: 2"}},
 		"or else the last one":         {helm: components, files: ofComponents, want: []string{"prod/reports.yaml +size: new"}},
-		"no component in another folder": {
+		"not one in another folder": {
 			helm: components, files: ofComponents, request: new(setting("mail.size=2")), want: []string{"prod/reports.yaml +mail:", "prod/reports.yaml +size: 2"},
 		},
-		"no components if the last file has a second key": {
-			helm: components, files: previewtest.Join(ofComponents, files{"prod/reports.yaml": "reports: {}\nsize: a\n"}),
-			request: new(setting("auth.size=2")), want: []string{"prod/reports.yaml +auth:", "prod/reports.yaml +size: 2"},
+		"no lower file if no own one can take the edit": {
+			helm: twoOwn, files: files{ownFile: "size: a\n"}, request: &valuesedit.Request{Unset: keys("size")}, wantNoPlace: "it is not the app's own",
 		},
-		"a lower file if no own one can take the edit": {
-			helm: twoOwn, files: files{ownFile: "size: a\n"}, request: &valuesedit.Request{Unset: keys("size")}, want: []string{ownFile + " -size: a"}, wantNote: RuleNotOwn,
+		"not a file whose second document sets the key": {helm: own, files: files{ownFile: "size: a\n---\nsize: b\n"}, wantNoPlace: "Helm 4 takes the key from line 3"},
+		"but one whose second document has another key": {helm: own, files: files{ownFile: "---\nsize: a\n---\nmore: b\n"}, want: []string{ownFile + " -size: ***", ownFile + " +size: ***"}},
+		"JSON stays JSON": {
+			helm: "valueFiles: [/shop.json]\n", files: files{"shop.json": "{\n  \"other\": 1,\n  \"more\": 2\n}\n"},
+			request: &valuesedit.Request{Set: []values.Assignment{{Name: "size", Value: "new"}}, Unset: keys("more")},
+			want:    []string{`shop.json -"other": 1,`, `shop.json -"more": 2`, `shop.json +"size": "new",`, `shop.json +"other": 1`},
 		},
-		"but not below the value file of an assumed app": {
+		"nor one below the value file of an assumed app": {
 			helm: twoOwn, files: files{ownFile: "size: a\n", "values/prod.yaml": "size: b\n"}, request: &valuesedit.Request{Unset: keys("size")}, wantNoPlace: "other apps read it",
 		},
 		"not an Application that nothing applies, in place of a chart that an example reads": {
-			chart: "own", files: files{"own/values-example.yaml": "size: a\n"}, wantNoPlace: "own/values.yaml sets size, and other apps read it",
+			chart: "shop", files: files{"shop/values-example.yaml": "size: a\n"}, wantNoPlace: "shop/values.yaml sets size, and other apps read it",
 		},
 		"but one that an app applies": {
-			chart: "own", files: previewtest.Join(applied, files{"own/values-example.yaml": "size: a\n"}),
+			chart: "shop", files: previewtest.Join(applied, files{"shop/values-example.yaml": "size: a\n"}),
 			want: []string{appsFile + " +helm:", appsFile + " +valuesObject:", appsFile + " +size: new"},
 		},
 		"a file after the shared one": {helm: own, files: files{sharedFile: "size: a\n"}, want: []string{ownFile + " +size: new"}},
 		"no file before the shared one": {
-			helm: "valueFiles: [/" + ownFile + ", /" + sharedFile + "]\n", files: files{sharedFile: "size: a\n"},
+			helm: "valueFiles: [/" + ownFile + ", /" + sharedFile + "]\n", files: previewtest.Join(applied, files{sharedFile: "size: a\n"}),
 			want: []string{appsFile + " +valuesObject:", appsFile + " +size: new"},
 		},
-		"a value file before inline values":    {helm: own + "valuesObject: {other: 1}\n", want: []string{ownFile + " +size: new"}},
-		"valuesObject":                         {helm: "valuesObject:\n  other: 1\n", want: []string{appsFile + " +size: new"}},
-		"values":                               {helm: "values: |\n  # Ours.\n  size: a # Why.\n", want: []string{appsFile + " -size: a # Why.", appsFile + " +size: new # Why."}},
-		"values without a final newline":       {helm: "values: |-\n  other: 1\n", want: []string{appsFile + " +size: new"}},
-		"inline values before the chart":       {chart: "own", helm: "values: |\n  other: 1\n", request: new(setting("more=1")), want: []string{appsFile + " +more: 1"}},
-		"the app's own chart":                  {chart: "own", want: []string{"own/values.yaml -size: small", "own/values.yaml +size: new"}},
-		"but a value file before its defaults": {chart: "own", helm: own, want: []string{ownFile + " +size: new"}},
-		"which --unset leaves too":             {chart: "own", helm: own, request: &valuesedit.Request{Unset: keys("size")}},
-		"and which --remove hides":             {chart: "own", helm: own, request: &valuesedit.Request{Remove: keys("size")}, want: []string{ownFile + " +size: null"}},
+		"and no Application that nothing applies": {helm: shared, wantNoPlace: "web/values.yaml sets size"},
+		"a value file before inline values":       {helm: own + "valuesObject: {other: 1}\n", want: []string{ownFile + " +size: new"}},
+		"valuesObject":                            {helm: "valuesObject:\n  other: 1\n", want: []string{appsFile + " +size: new"}},
+		"values":                                  {helm: "values: |\n  # Ours.\n  size: a # Why.\n", want: []string{appsFile + " -size: a # Why.", appsFile + " +size: new # Why."}},
+		"values without a final newline":          {helm: "values: |-\n  other: 1\n", want: []string{appsFile + " +size: new"}},
+		"inline values before the chart":          {chart: "shop", helm: "values: |\n  other: 1\n", request: new(setting("more=1")), want: []string{appsFile + " +more: 1"}},
+		"the app's own chart":                     {chart: "shop", want: []string{"shop/values.yaml -size: small", "shop/values.yaml +size: new"}},
+		"but a value file before its defaults":    {chart: "shop", helm: own, want: []string{ownFile + " +size: new"}},
+		"which --unset leaves too":                {chart: "shop", helm: own, request: &valuesedit.Request{Unset: keys("size")}},
+		"and which --remove hides":                {chart: "shop", helm: own, request: &valuesedit.Request{Remove: keys("size")}, want: []string{ownFile + " +size: null"}},
 		"what a wrapper sets for its dependency": {
-			chart: "own", helm: "values: 'other: 1'\n", files: wrapper, request: new(setting("sub.limit=2")), want: []string{"own/values.yaml -limit: 1", "own/values.yaml +limit: 2"},
+			chart: "shop", helm: "values: 'other: 1'\n", files: wrapper, request: new(setting("sub.limit=2")), want: []string{"shop/values.yaml -limit: 1", "shop/values.yaml +limit: 2"},
 		},
-		"unless the app has a value file": {chart: "own", helm: own, files: wrapper, request: new(setting("sub.limit=2")), want: []string{ownFile + " +sub:", ownFile + " +limit: 2"}},
+		"unless the app has a value file": {chart: "shop", helm: own, files: wrapper, request: new(setting("sub.limit=2")), want: []string{ownFile + " +sub:", ownFile + " +limit: 2"}},
 		"--remove deletes what a null would not": {
-			chart: "own", helm: "valueFiles: [/values/last.yaml]\n", files: previewtest.Join(wrapper, files{ownFile: "other: 1\n"}),
-			request: &valuesedit.Request{Remove: keys("sub.limit")}, want: []string{"own/values.yaml -limit: 1"}, wantNote: RuleNotOwn,
+			chart: "shop", helm: "valueFiles: [/values/shop-last.yaml]\n", files: previewtest.Join(wrapper, files{ownFile: "other: 1\n"}),
+			request: &valuesedit.Request{Remove: keys("sub.limit")}, want: []string{"shop/values.yaml -limit: 1"}, file: "shop/values.yaml",
 		},
-		"an optional file is created": {helm: optional + "[/values/new.yaml]\n", want: []string{"values/new.yaml +size: new"}},
-		"but not one for secrets":     {helm: optional + "[/" + ownFile + ", /values/secrets.yaml]\n", want: []string{ownFile + " +size: new"}, wantNote: RuleNotOwn},
+		"but only with --file": {
+			chart: "shop", helm: own, files: wrapper, request: &valuesedit.Request{Remove: keys("sub.limit")}, wantNoPlace: "shop/values.yaml sets sub.limit",
+		},
+		"as --unset does":             {chart: "shop", helm: own, files: wrapper, request: &valuesedit.Request{Unset: keys("sub.limit")}, wantNoPlace: "shop/values.yaml sets sub.limit"},
+		"an optional file is created": {helm: optional + "[/values/shop-new.yaml]\n", want: []string{"values/shop-new.yaml +size: new"}},
+		"but not one for secrets":     {helm: optional + "[/" + ownFile + ", /values/secrets.yaml]\n", want: []string{ownFile + " +size: new"}},
 		"nor one that another app names": {
-			helm: optional + "[/" + ownFile + ", /values/new.yaml]\n", wantNoPlace: "web/values.yaml sets size",
-			files: files{"more.yaml": previewtest.App("more", "path: web, helm: {ignoreMissingValueFiles: true, valueFiles: [/values/new.yaml]}")},
+			helm: optional + "[/" + ownFile + ", /values/shop-new.yaml]\n", wantNoPlace: "web/values.yaml sets size",
+			files: files{"more.yaml": previewtest.App("more", "path: web, helm: {ignoreMissingValueFiles: true, valueFiles: [/values/shop-new.yaml]}")},
 		},
-		"the file of one cluster":      {files: perCluster("'/values/{{name}}.yaml', /" + ownFile), want: []string{"values/in-cluster.yaml +size: new"}, wantNote: RuleNotOwn},
+		"the file of one cluster":      {files: perCluster("/" + ownFile + ", '/{{name}}/shop.yaml'"), want: []string{"in-cluster/shop.yaml +size: new"}},
 		"not that of unknown clusters": {files: perCluster("/" + ownFile), wantNoPlace: "web/values.yaml sets size"},
 		"the valuesFile of helmCharts": {chart: "built", files: built("valuesFile: a.yaml"), want: []string{"built/a.yaml -size: a", "built/a.yaml +size: new"}},
 		"an additional one":            {chart: "built", files: built("additionalValuesFiles: [b.yaml]"), want: []string{"built/b.yaml +size: new"}},
@@ -198,24 +206,24 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 		"a parameter takes no list": {helm: own + parameter, request: new(setting("size={a}")), wantNoPlace: "helm.parameters in apps.yaml sets size"},
 
 		"not an encrypted file": {
-			helm: twoOwn, files: files{"values/last.yaml": encrypted}, want: []string{ownFile + " +size: new"},
-			wantNote: "values/last.yaml comes later and is encrypted",
+			helm: twoOwn, files: files{"values/shop-last.yaml": encrypted}, want: []string{ownFile + " +size: new"},
+			wantNote: "values/shop-last.yaml comes later and is encrypted",
 		},
-		"not a generated file": {helm: twoOwn, files: files{"values/last.yaml": "---\n# Code generated by gen. DO NOT EDIT.\n"}, want: []string{ownFile + " +size: new"}, wantNote: RuleNotOwn},
+		"not a generated file": {helm: twoOwn, files: files{"values/shop-last.yaml": "---\n# Code generated by gen. DO NOT EDIT.\n"}, want: []string{ownFile + " +size: new"}},
 		"not the file before it in another folder": {
 			helm: "valueFiles: [/" + ownFile + ", /prod/last.yaml]\n", files: previewtest.Join(applied, files{"prod/last.yaml": encrypted}),
 			want: []string{appsFile + " +valuesObject:", appsFile + " +size: new"},
 		},
 		"a comment about a generated password is no header": {
-			helm: twoOwn, files: files{"values/last.yaml": "# The password is generated by the chart.\n"}, want: []string{"values/last.yaml +size: new"},
+			helm: twoOwn, files: files{"values/shop-last.yaml": "# The password is generated by the chart.\n"}, want: []string{"values/shop-last.yaml +size: new"},
 		},
 		"not an override file": {
-			chart: "own", files: files{"own/.argocd-source.yaml": "helm: {parameters: [{name: size, value: a}]}\n"},
-			wantNoPlace: "helm.parameters in own/.argocd-source.yaml sets size",
+			chart: "shop", files: files{"shop/.argocd-source.yaml": "helm: {parameters: [{name: size, value: a}]}\n"},
+			wantNoPlace: "helm.parameters in shop/.argocd-source.yaml sets size",
 		},
 
 		"not a chart that a broken Application names": {
-			chart: "own", files: files{"more.yaml": previewtest.App("more", "path: own") + "\tproject: other\n"},
+			chart: "shop", files: files{"more.yaml": previewtest.App("more", "path: shop") + "\tproject: other\n"},
 			want: []string{appsFile + " +helm:", appsFile + " +valuesObject:", appsFile + " +size: new"},
 		},
 		"a file in the folder that the root app applies": {
@@ -236,9 +244,9 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 		},
 
 		"--file names a shared file":        {helm: own, file: sharedFile, want: []string{sharedFile + " +size: new"}},
-		"--file names a missing file":       {helm: "valueFiles: [/values/new.yaml]\n", file: "values/new.yaml", want: []string{"values/new.yaml +size: new"}},
+		"--file names a missing file":       {helm: "valueFiles: [/values/shop-new.yaml]\n", file: "values/shop-new.yaml", want: []string{"values/shop-new.yaml +size: new"}},
 		"--file is hidden by a later layer": {helm: own, file: sharedFile, files: files{ownFile: "size: a\n"}, wantNoPlace: ownFile + " sets size"},
-		"--file is never an encrypted file": {helm: twoOwn, file: "values/last.yaml", files: files{"values/last.yaml": encrypted}, wantNoPlace: "web/values.yaml sets size"},
+		"--file is never an encrypted file": {helm: twoOwn, file: "values/shop-last.yaml", files: files{"values/shop-last.yaml": encrypted}, wantNoPlace: "web/values.yaml sets size"},
 		"--file is a file of the app":       {helm: shared, file: ownFile, wantError: "is not a value file of shop"},
 
 		"a list is copied": {
@@ -256,11 +264,11 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 		"--unset leaves a shared file":  {helm: own, files: files{sharedFile: "size: a\n"}, request: &valuesedit.Request{Unset: keys("size")}, wantNoPlace: "other apps read it"},
 		"--unset leaves a shared chart": {helm: own, request: &valuesedit.Request{Unset: keys("size")}},
 		"--remove takes all layers": {
-			helm: twoOwn, files: files{ownFile: "more: 1\n", "values/last.yaml": "more: 2\n"}, request: &valuesedit.Request{Remove: keys("more")},
-			want: []string{"values/last.yaml -more: 2", ownFile + " -more: 1"}, wantNote: RuleNotOwn,
+			helm: "valueFiles: [/prod/a.yaml, /prod/b.yaml]\n", files: files{"prod/a.yaml": "more: 1\n", "prod/b.yaml": "more: 2\n"},
+			request: &valuesedit.Request{Remove: keys("more")}, want: []string{"prod/a.yaml -more: 1", "prod/b.yaml -more: 2"},
 		},
 		"--remove hides a default":         {helm: own, request: &valuesedit.Request{Remove: keys("size")}, want: []string{ownFile + " +size: null"}},
-		"--remove deletes the own default": {chart: "own", request: &valuesedit.Request{Remove: keys("size")}, want: []string{"own/values.yaml -size: small"}},
+		"--remove deletes the own default": {chart: "shop", request: &valuesedit.Request{Remove: keys("size")}, want: []string{"shop/values.yaml -size: small"}},
 		"an alias is changed at its anchor": {
 			helm: own, files: files{ownFile: "other: &size a\nsize: *size\n"}, want: []string{ownFile + " -other: &size a", ownFile + " +other: &size new"},
 			wantNote: "also changes other",
@@ -269,19 +277,19 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 			helm: own + "valuesObject: {size: a, more: 1}", request: &valuesedit.Request{Remove: keys("size")},
 			want: []string{appsFile + " -valuesObject: {size: a, more: 1}", appsFile + " +valuesObject: {more: 1}", ownFile + " +size: null"},
 		},
-		"or into a new text":         {helm: shared, request: &valuesedit.Request{Remove: keys("size")}, want: []string{appsFile + " +values: |", appsFile + " +size: null"}},
+		"or into a new text":         {helm: shared, files: applied, request: &valuesedit.Request{Remove: keys("size")}, want: []string{appsFile + " +values: |", appsFile + " +size: null"}},
 		"an empty key takes a value": {helm: own, files: files{ownFile: "limits:\n  # cpu: 1\n"}, request: new(setting("limits.size=a")), want: []string{ownFile + " +size: a"}},
 		"unless its null hides one":  {helm: own, files: files{ownFile: "size:\n"}, request: new(setting("size.a=b")), wantError: "size is null and not a map"},
 		"no place for a null":        {helm: "valuesObject: {size: a}", request: &valuesedit.Request{Remove: keys("size")}, wantNoPlace: "can take the edit"},
 		"defaults that are a value file too": {
-			chart: "own", helm: "valueFiles: [values.yaml]", request: &valuesedit.Request{Remove: keys("size")}, want: []string{"own/values.yaml -size: small"},
+			chart: "shop", helm: "valueFiles: [values.yaml]", request: &valuesedit.Request{Remove: keys("size")}, want: []string{"shop/values.yaml -size: small"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			repo := openArgoFolder(t, t.TempDir(), tc.file, previewtest.Join(
-				allValuesChart("web", "size: small\n"), allValuesChart("own", "size: small\n"),
-				files{appsFile: previewtest.ShopAndBlog(cmp.Or(tc.chart, "web"), tc.helm), sharedFile: "", ownFile: "", "values/last.yaml": ""}, tc.files))
+				allValuesChart("web", "size: small\n"), allValuesChart("shop", "size: small\n"),
+				files{appsFile: previewtest.ShopAndBlog(cmp.Or(tc.chart, "web"), tc.helm), sharedFile: "", ownFile: "", "values/shop-last.yaml": ""}, tc.files))
 			defer repo.Close()
 			edits, err := EditApps(t.Context(), repo, []string{"shop"}, EditRequest{Request: *cmp.Or(tc.request, new(setting("size=new")))})
 			if fixture.FailsAs(t, err, tc.wantError) {

@@ -32,7 +32,7 @@ func (e *Edits) refuseOthers(ctx context.Context, repo Repo, request EditRequest
 	}
 	edited := e.Apps[first]
 	place := argoapps.Place{File: edited.files.editable().path, Apps: append([]string{edited.App}, namesOfEntries(others)...)}
-	edited.NoPlace = &NoPlace{Reason: describeOthers(others), Places: []argoapps.Place{place}}
+	edited.NoPlace = &NoPlace{Reason: describeOthers(others), Places: []argoapps.Place{place}, nameable: []argoapps.Place{place}}
 	edited.Change.Refused = true
 	edited.Changes = false
 	return nil

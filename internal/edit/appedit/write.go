@@ -101,8 +101,17 @@ func (r OverrideRequest) plan(repo *gitrepo.Repo) (commit.Plan, error) {
 		}
 	}
 	if r.shown != nil {
+		head, err := repo.Head()
+		if err != nil {
+			return commit.Plan{}, err
+		}
 		plan.PushWith = func(ctx context.Context, commit string, inputs []string) (gitrepo.Pushed, error) {
-			return repo.PushChecked(ctx, commit, inputs, func(parent, rebased string) error { return r.shown.check(ctx, parent, rebased) })
+			return repo.PushChecked(ctx, commit, inputs, func(parent, rebased string) error {
+				if err := r.shown.checkSource(ctx, head.Commit, parent, rebased); err != nil {
+					return err
+				}
+				return r.shown.check(ctx, parent, rebased)
+			})
 		}
 	}
 	return plan, nil

@@ -83,3 +83,13 @@ func isYAML(text []byte) bool {
 	_, err := values.Parse("", text)
 	return err == nil
 }
+
+// isLeftOver reports whether an edit is going to be committed, and a file is in the work tree but not in HEAD. A killed run can
+// have left such a patch, so the edit takes its name for free. The commit accepts the file only if it is exactly that patch.
+func (x *Index) isLeftOver(file string) bool {
+	if x.committed == nil || !slices.Contains(x.uncommitted, file) {
+		return false
+	}
+	_, isCommitted, err := x.committed(file)
+	return err == nil && !isCommitted
+}

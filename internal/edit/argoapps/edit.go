@@ -1,11 +1,13 @@
 package argoapps
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
@@ -26,6 +28,26 @@ type NoPlaceError struct {
 	Decides *Place
 	// Places holds the places from there on, lowest precedence first.
 	Places []Place
+}
+
+// Nameable returns the places that --file can give the change to, the likeliest first: value files before the chart's values.yaml
+// and the Application, then the one with the fewest readers, then the one that sets the key, and then the last.
+func (e NoPlaceError) Nameable() []Place {
+	isOtherPlace := func(p Place) int {
+		if e.Decides != nil && p.String() == e.Decides.String() {
+			return 0
+		}
+		return 1
+	}
+	rank := func(p Place) int {
+		return slices.Index([]placeKind{valueFile, chartDefaults, inlineValues, newValuesObject}, p.kind)
+	}
+	places := group.Where(e.Places, func(p Place) bool { return p.CanBeNamed() && (p.kind != parameters || isOtherPlace(p) == 0) })
+	slices.Reverse(places)
+	slices.SortStableFunc(places, func(a, b Place) int {
+		return cmp.Or(rank(a)-rank(b), len(a.Apps)-len(b.Apps), isOtherPlace(a)-isOtherPlace(b))
+	})
+	return places
 }
 
 func (NoPlaceError) Error() string { return "no file of the app's own can take the edit" }
@@ -63,8 +85,7 @@ func (s *Stack) newEditor(scope Scope) (*editor, error) {
 	}
 	var files []string
 	for _, place := range s.layerPlaces() {
-		canBeNamed := place.Obstacle == "" || place.IsMissing()
-		if canBeNamed && !slices.Contains(files, place.File) {
+		if place.CanBeNamed() && !slices.Contains(files, place.File) {
 			files = append(files, place.File)
 		}
 	}
@@ -104,7 +125,9 @@ func (s *Stack) Unset(ctx context.Context, keys []values.Path, scope Scope) (Edi
 		for i, layer := range slices.Backward(s.Layers) {
 			_, isSet := values.Lookup(layer.Values, key)
 			isOtherFile := scope.File != "" && !scope.mayWrite(layer.Place)
-			if !isSet || isOtherFile || e.isOnlyDefault(layer, key, scope.mayWrite) {
+			isLowerOverride := layer.Place.IsLower() && s.isOverrideInDefaults(key)
+			isDefault := e.isOnlyDefault(layer, key, scope.mayWrite) && !isLowerOverride
+			if !isSet || isOtherFile || isDefault {
 				continue
 			}
 			if err := e.give(i, Change{Key: key, Value: treediff.Absent{}}); err != nil {
@@ -117,20 +140,39 @@ func (s *Stack) Unset(ctx context.Context, keys []values.Path, scope Scope) (Edi
 }
 
 // RemoveFromChart returns the stack without some keys in the chart's values.yaml, as far as they are the app's overrides. A
-// null in a later layer need not do, because Helm can pass that on to a dependency.
+// null in a later layer need not do, because Helm can pass that on to a dependency. Call CheckRemoval before writing the result.
 func (s *Stack) RemoveFromChart(ctx context.Context, keys []values.Path, scope Scope) (Edit, error) {
 	e := &editor{Stack: s, scope: scope, changes: map[int][]Change{}}
 	lowest := s.Layers[0]
 	for _, key := range keys {
 		_, isSet := values.Lookup(lowest.Values, key)
-		if !isSet || !lowest.IsDefaults() || e.isOnlyDefault(lowest, key, scope.mayWrite) {
-			continue
-		}
-		if scope.access(lowest.Place) != linesearch.Lower || !e.ownFileCanRemove(key) {
+		isEditable := isSet && lowest.IsDefaults() && !e.isOnlyDefault(lowest, key, scope.mayWrite)
+		if isEditable || s.onlyChartRemoves(key) {
 			e.changes[0] = append(e.changes[0], Change{Key: key, Value: treediff.Absent{}})
 		}
 	}
 	return e.apply(ctx)
+}
+
+// CheckRemoval returns a NoPlaceError if RemoveFromChart changes a values.yaml that may not be written.
+func (s *Stack) CheckRemoval(keys []values.Path, scope Scope) error {
+	for _, key := range keys {
+		if chart := s.Layers[0].Place; !scope.mayWrite(chart) && s.onlyChartRemoves(key) {
+			return NoPlaceError{Key: key, Decides: &chart, Places: []Place{chart}}
+		}
+	}
+	return nil
+}
+
+// onlyChartRemoves reports whether the chart's values.yaml in this repository has a key that a later null does not remove.
+func (s *Stack) onlyChartRemoves(key values.Path) bool {
+	lowest := s.Layers[0]
+	if _, isSet := values.Lookup(lowest.Values, key); !isSet || !lowest.IsDefaults() || lowest.Place.Obstacle != "" {
+		return false
+	}
+	effective, _ := s.Release.Chart.Effective(tree.With(s.Release.Values, key, nil)) // The checks of the edit report this error.
+	_, stays := values.Lookup(effective, key)
+	return stays && s.isOverrideInDefaults(key)
 }
 
 // holdsDefaults reports whether a layer is the chart's values.yaml, which an Application can also name as a value file.
@@ -174,10 +216,32 @@ func (e *editor) give(layer int, c Change) error {
 	if !e.canTake(layer, c, e.scope.mayWrite) {
 		return e.noPlace(c.Key, layer)
 	}
+	if err := e.checkLaterDocuments(layer, c.Key); err != nil {
+		return err
+	}
 	e.changes[layer] = append(e.changes[layer], c)
 	for _, later := range e.Layers[layer+1:] {
 		if later.Place.Obstacle == isEncrypted {
 			e.note(later.File + " comes later and is encrypted, so it may override the edit.")
+		}
+	}
+	return nil
+}
+
+// checkLaterDocuments returns a NoPlaceError if a value file from a layer on sets a key after its first YAML document. Helm 3
+// reads only the first document, and Helm 4 all.
+func (e *editor) checkLaterDocuments(from int, key values.Path) error {
+	for i, layer := range e.Layers[from:] {
+		if layer.Place.kind != valueFile || !layer.Place.IsPlainText() {
+			continue
+		}
+		text, _ := e.Text(layer.File) // The app has been loaded from it.
+		if line := values.LineInLaterDocument(layer.File, text, key); line > 0 {
+			refusal := e.noPlace(key, from+i)
+			refusal.Places = refusal.Places[:1]
+			refusal.Places[0].Obstacle = fmt.Sprintf("Helm 4 takes the key from line %d, in a later YAML document that Helm 3 does not read; merge the documents", line)
+			refusal.Decides = &refusal.Places[0]
+			return refusal
 		}
 	}
 	return nil

@@ -14,7 +14,7 @@ import (
 // Each result can be -1. The error is a NoPlaceError for an Application that would not be deployed.
 func (e *editor) choose(c Change, end int) (chosen, highest int, err error) {
 	highest = (&Stack{Layers: e.Layers[:end]}).highestThatSets(c.Key)
-	chosen, isDeployed := e.App.choosePlace(e.layerPlaces(), e.scope, func(mayWrite placeFilter) int {
+	chosen, isDeployed := e.App.choosePlace(e.layerPlaces(), highest, e.scope, func(mayWrite placeFilter) int {
 		return e.chooseAmong(c, highest, end, mayWrite)
 	})
 	if isDeployed {
@@ -32,7 +32,7 @@ func (e *editor) chooseAmong(c Change, highest, end int, mayWrite placeFilter) i
 		return highest
 	}
 	first := highest + 1
-	later := e.componentFor(c.Key, e.Layers[first:end], mayWrite)
+	later := fileWithParent(c.Key, e.Layers[first:end], mayWrite)
 	if later < 0 {
 		later = placeForNewKey(e.layerPlaces()[first:end], mayWrite)
 	}
@@ -42,14 +42,13 @@ func (e *editor) chooseAmong(c Change, highest, end int, mayWrite placeFilter) i
 	return first + later
 }
 
-// componentFor returns the index of the file of a component that has the longest part of a key's path, or -1 if none has any. For
+// fileWithParent returns the index of the value file that has the longest part of a key's path, or -1 if none has any. For
 // auth.resources.limits, that is the file with auth.resources. Of two such files, it returns the later one.
-func (e *editor) componentFor(key values.Path, layers []Layer, mayWrite placeFilter) int {
+func fileWithParent(key values.Path, layers []Layer, mayWrite placeFilter) int {
 	for depth := len(key) - 1; depth > 0; depth-- {
 		for i, layer := range slices.Backward(layers) {
 			_, hasPart := values.Lookup(layer.Values, key[:depth])
-			isValueFile := layer.Place.kind == valueFile && mayWrite(layer.Place)
-			if hasPart && isValueFile && e.App.valueFiles().components[layer.File] {
+			if hasPart && layer.Place.kind == valueFile && mayWrite(layer.Place) {
 				return i
 			}
 		}

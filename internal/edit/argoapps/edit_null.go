@@ -4,9 +4,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -44,17 +42,6 @@ func (e *editor) setNull(c Change, chosen int) error {
 		return e.noPlaceForNull(c.Key, chosen, "client-side apply drops a null there; apply the Application with ServerSideApply=true, or give it a value file")
 	}
 	return e.setNull(c, below)
-}
-
-// ownFileCanRemove reports whether the app has a value file of its own, and the templates lose a key if that file sets it to null.
-func (e *editor) ownFileCanRemove(key values.Path) bool {
-	isOwnFile := func(l Layer) bool { return l.Place.kind == valueFile && e.scope.access(l.Place) == linesearch.Own }
-	if !slices.ContainsFunc(e.Layers, isOwnFile) {
-		return false
-	}
-	effective, err := e.Release.Chart.Effective(tree.With(e.Release.Values, key, nil))
-	_, stays := values.Lookup(effective, key)
-	return err == nil && !stays
 }
 
 // dropsNulls reports whether a layer is a valuesObject that loses its nulls on the way to the cluster.

@@ -57,12 +57,19 @@ func (a *App) LinesToEdit(ctx context.Context, edited linesearch.Texts, scope Sc
 	if err != nil {
 		return linesearch.App{}, err
 	}
+	exists := lines.Exists
+	lines.Exists = func(file string) bool { return exists(file) && !a.isLeftOverPatch(file) }
 	lines.Access = func(file string) linesearch.Access { return scope.access(a.PlaceOf(file)) }
 	lines.HasRemoteBase = lines.HasRemoteBase || slices.ContainsFunc(a.Kustomized, (*App).IsChartOfBase)
 	if lines.Kustomization != "" && a.wouldNotDeploy(a.PlaceOf(lines.Kustomization), scope) {
 		lines.Application = linesearch.Application{}
 	}
 	return lines, nil
+}
+
+// isLeftOverPatch reports whether a file can be a new patch that a killed run has left. As of HEAD, the app does not read it.
+func (a *App) isLeftOverPatch(file string) bool {
+	return a.index.isLeftOver(file) && a.Input.Tool == render.ToolKustomize && !slices.Contains(a.Input.Reads.Paths, file)
 }
 
 // OverridesOf returns what the result of a search in LinesToEdit overrides.
@@ -118,7 +125,7 @@ func (a *App) editFolder() string {
 		return ""
 	}
 	takesEdits := func(file string) bool {
-		return !a.isApplicationFile(file) && a.positionOf(file) != lower && Scope{}.access(a.PlaceOf(file)) == linesearch.Own
+		return !a.isApplicationFile(file) && Scope{}.access(a.PlaceOf(file)) == linesearch.Own
 	}
 	if !slices.ContainsFunc(a.Files(), takesEdits) {
 		return ""

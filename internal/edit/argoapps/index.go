@@ -40,6 +40,8 @@ type Index struct {
 	read func(file string) ([]byte, error)
 	// replaced holds the files that count with another text than they have on disk. One that is to be created has none.
 	replaced map[string][]byte
+	// committed is Input.Committed.
+	committed func(file string) ([]byte, bool, error)
 	// owned holds the known apps of each owner.
 	owned map[*graph.Pair][]*App
 	// byPair holds the sources of each Application, also of one that is only assumed to exist.
@@ -61,9 +63,9 @@ type App struct {
 	Kustomized []*App
 
 	index *Index
-	// chart and valueFiles are nil unless the app is a chart.
-	chart      *render.ChartInput
-	valueFiles func() valueFiles
+	// chart and ownValueFiles are nil unless the app is a chart.
+	chart         *render.ChartInput
+	ownValueFiles func() []string
 }
 
 // Input is what Open needs.
@@ -83,7 +85,7 @@ type Input struct {
 func Open(ctx context.Context, in Input) (*Index, error) {
 	in.Request.Parsed = &graph.ParsedFiles{} // The preview of an edit reads the same manifests.
 	in.Request.LongNames = true
-	empty := Index{Request: in.Request, Options: in.Repo.Options(), uncommitted: in.Repo.Changed(), repo: in.Repo, read: in.Read}
+	empty := Index{Request: in.Request, Options: in.Repo.Options(), uncommitted: in.Repo.Changed(), repo: in.Repo, read: in.Read, committed: in.Committed}
 	replaced := map[string][]byte{}
 	if _, err := in.Read(in.File); in.File != "" && errors.Is(err, fs.ErrNotExist) {
 		replaced[in.File] = nil
@@ -98,7 +100,7 @@ func Open(ctx context.Context, in Input) (*Index, error) {
 
 // find returns a new index of the same repo, in which some files have other texts.
 func (x *Index) find(ctx context.Context, replaced map[string][]byte) (_ *Index, err error) {
-	index := &Index{Request: x.Request, Options: x.Options, uncommitted: x.uncommitted, repo: x.repo, read: x.read, replaced: replaced}
+	index := &Index{Request: x.Request, Options: x.Options, uncommitted: x.uncommitted, repo: x.repo, read: x.read, committed: x.committed, replaced: replaced}
 	x.repo.Work = x.repo.Work.With(replaced)
 	index.found, err = preview.FindApps(ctx, x.repo, x.Request)
 	if err != nil {
@@ -172,7 +174,7 @@ func (a *App) addCharts() {
 
 func (a *App) setChart(chart *render.ChartInput) {
 	a.chart = chart
-	a.valueFiles = sync.OnceValue(a.describeValueFiles)
+	a.ownValueFiles = sync.OnceValue(a.findOwnValueFiles)
 }
 
 // IsChart reports whether the app has Helm values: it is a Helm source, or an entry of helmCharts.

@@ -76,6 +76,8 @@ type Listed struct {
 	Namespace string `json:"namespace,omitempty"`
 	// EditFile takes the edit of a key that no layer sets yet. It is "" if the app has no such file of its own.
 	EditFile string `json:"editFile,omitempty"`
+	// OwnFiles holds all value files that can take an edit, lowest precedence first.
+	OwnFiles []string `json:"ownFiles,omitempty"`
 	// EditFolder is the folder of an app without a chart, if that has all files which can take an edit.
 	EditFolder string `json:"editFolder,omitempty"`
 	// Problem says why the app cannot be rendered, as far as its files show that. Broken is true if Argo CD cannot either.
@@ -150,6 +152,9 @@ func (a *App) describe() Listed {
 	}
 	if place, exists := a.PlaceForNewKey(); exists && a.Pair.After.DoubtOfRepo() == nil {
 		item.EditFile = place.File
+	}
+	if a.Pair.After.DoubtOfRepo() == nil {
+		item.OwnFiles = a.OwnFiles()
 	}
 	if failure := a.failure(); failure != nil {
 		item.Problem = a.Err().Error()

@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
@@ -30,9 +31,10 @@ type Place struct {
 	// Obstacle says why the place is never written, as in "it is encrypted", or is "".
 	Obstacle string `json:"obstacle,omitempty"`
 
-	kind     placeKind
-	position position
-	readers  []*App
+	kind    placeKind
+	readers []*App
+	// isOwn is true if the path of the file makes it the app's own, whoever else reads it.
+	isOwn bool
 	// hasOtherKnownReader is true if a reader is neither the app itself nor among the Assumed.
 	hasOtherKnownReader bool
 	// isNew is true for an optional value file that does not exist yet.
@@ -73,7 +75,7 @@ func (p Place) String() string {
 func (p Place) IsShared() bool { return p.Obstacle == "" && len(p.Apps) > 1 }
 
 // IsLower reports whether the only thing that keeps the place from taking an edit is that it is not the app's own.
-func (p Place) IsLower() bool { return p.Obstacle == "" && !p.IsShared() && p.position == lower }
+func (p Place) IsLower() bool { return p.Obstacle == "" && !p.IsShared() && !p.isOwn }
 
 // IsUnapplied reports whether the place is an Application that only --file writes, because no known app applies it.
 func (p Place) IsUnapplied() bool { return p.Obstacle == isUnapplied }
@@ -88,6 +90,9 @@ func (p Place) IgnoreAdvice() string {
 
 // IsPlainText reports whether this repository has the values of the place, and not in an encrypted form.
 func (p Place) IsPlainText() bool { return p.Obstacle != isEncrypted && p.Obstacle != isElsewhere }
+
+// CanBeNamed reports whether --file lets the place take an edit.
+func (p Place) CanBeNamed() bool { return p.Obstacle == "" || p.IsMissing() || p.IsUnapplied() }
 
 // IsMissing reports whether the place is a file that does not exist, and that --file can create.
 func (p Place) IsMissing() bool { return p.Obstacle == isMissing }
@@ -291,19 +296,35 @@ func (a *App) PlaceForNewKey() (Place, bool) {
 		return Place{}, false
 	}
 	places := charts[0].places(charts[0].inWorkTree())
-	chosen, isDeployed := a.choosePlace(places, Scope{}, func(mayWrite placeFilter) int { return placeForNewKey(places, mayWrite) })
+	chosen, isDeployed := charts[0].choosePlace(places, -1, Scope{}, func(mayWrite placeFilter) int { return placeForNewKey(places, mayWrite) })
 	if chosen < 0 || !isDeployed {
 		return Place{}, false
 	}
 	return places[chosen], true
 }
 
+// OwnFiles returns the value files of an app's charts that can take an edit, lowest precedence first.
+func (a *App) OwnFiles() (files []string) {
+	for _, chart := range ChartsAmong(a) {
+		for _, place := range chart.places(chart.inWorkTree()) {
+			if place.Field == "" && (Scope{}).mayWrite(place) {
+				files = append(files, place.File)
+			}
+		}
+	}
+	return group.Once(files)
+}
+
 // choosePlace returns the index of the best place that a function chooses among those that may be written, or -1. It reports false if
-// that is an Application which must not take the edit; see wouldNotDeploy.
-func (a *App) choosePlace(places []Place, scope Scope, choose func(placeFilter) int) (chosen int, isDeployed bool) {
+// that is an Application which must not take the edit, because no known app applies it. The place with the index setter sets
+// the key already, so the team applies it somehow.
+func (a *App) choosePlace(places []Place, setter int, scope Scope, choose func(placeFilter) int) (chosen int, isDeployed bool) {
 	chosen = scope.firstChoice(choose)
-	if chosen < 0 || !a.isApplicationFile(places[chosen].File) {
+	if chosen < 0 || chosen == setter || !a.isApplicationFile(places[chosen].File) {
 		return chosen, true
+	}
+	if len(a.valueFiles()) > 0 {
+		return chosen, scope.File != "" || !a.Pair.IsUnapplied()
 	}
 	withoutDoubt := choose(lacksKnownReader)
 	return chosen, withoutDoubt < 0 || !a.wouldNotDeploy(places[withoutDoubt], scope)

@@ -54,19 +54,22 @@ func (a *App) readersOfFile(file string) []*App {
 }
 
 // readersOfValues returns the readers of one of the app's value files. Git does not show the other value files of an assumed app, so
-// one that reads the app's last file counts for the lower ones too.
+// one that reads an own file of the app counts for the lower ones too.
 func (a *App) readersOfValues(file string) []*App {
 	readers := a.readersOfFile(file)
-	if a.Input.Tool != render.ToolHelm || a.positionOf(file) != lower {
+	if a.Input.Tool != render.ToolHelm || a.owns(file) {
 		return readers
 	}
 	lacksSource := func(reader *App) bool { return reader.IsAssumed() && reader.Input == nil }
-	return append(readers, group.Where(a.index.ReadersOf(a.valueFiles().last), lacksSource)...)
+	for _, own := range a.ownValueFiles() {
+		readers = append(readers, group.Where(a.index.ReadersOf(own), lacksSource)...)
+	}
+	return readers
 }
 
 // placeWith returns a place of the app that some apps read.
 func (a *App) placeWith(file string, kind placeKind, readers []*App) Place {
-	place := Place{File: file, kind: kind, position: a.positionOf(file), readers: readers}
+	place := Place{File: file, kind: kind, isOwn: a.owns(file), readers: readers}
 	for _, reader := range readers {
 		if slices.Contains(place.Apps, reader.Name) {
 			continue

@@ -7,7 +7,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
 )
 
-// Scope is what the user has named for an edit. With the position and the readers of a file, it decides whether that is written.
+// Scope is what the user has named for an edit. With the path and the readers of a file, it decides whether that is written.
 type Scope struct {
 	// File is the file of --file, or "". No other file is written then, and that one also if it is shared.
 	File string
@@ -24,10 +24,8 @@ func (s Scope) access(p Place) linesearch.Access {
 		return linesearch.Closed
 	case s.File != "" && s.File == p.File:
 		return linesearch.Own
-	case s.File != "", s.lacksReaderOf(p), p.IsShared() && p.kind == chartDefaults:
+	case s.File != "", !p.isOwn, s.lacksReaderOf(p), p.IsShared() && p.kind == chartDefaults:
 		return linesearch.Shared
-	case p.position == lower:
-		return linesearch.Lower
 	case p.IsShared():
 		return linesearch.Joint
 	}
@@ -42,22 +40,15 @@ func (s Scope) lacksReaderOf(p Place) bool {
 // placeFilter reports whether a place may be written.
 type placeFilter func(Place) bool
 
-// upTo returns the filter for the places that have an access, or a better one.
-func (s Scope) upTo(limit linesearch.Access) placeFilter {
-	return func(p Place) bool { return s.access(p) <= limit }
-}
+// mayWrite reports whether a place can take an edit.
+func (s Scope) mayWrite(p Place) bool { return s.access(p) <= linesearch.Joint }
 
-// mayWrite reports whether a place can take an edit, if only as the last resort.
-func (s Scope) mayWrite(p Place) bool { return s.access(p) <= linesearch.Lower }
-
-// firstChoice calls a function with ever wider filters, until it returns the index of a place. It returns -1 if there is none.
+// firstChoice returns the index of the place that a function chooses, or -1. It prefers the places that no other app reads.
 func (s Scope) firstChoice(choose func(placeFilter) int) int {
-	for _, limit := range []linesearch.Access{linesearch.Own, linesearch.Joint, linesearch.Lower} {
-		if chosen := choose(s.upTo(limit)); chosen >= 0 {
-			return chosen
-		}
+	if chosen := choose(func(p Place) bool { return s.access(p) == linesearch.Own }); chosen >= 0 {
+		return chosen
 	}
-	return -1
+	return choose(s.mayWrite)
 }
 
 // lacksKnownReader reports whether only a doubt keeps a place from taking an edit: it is not the app's own, or assumed folders and

@@ -1,7 +1,6 @@
 package argoapps
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"fmt"
@@ -185,8 +184,6 @@ func (s *Stack) WhyOtherValue(key values.Path) string {
 		return "Argo CD takes a $ in a parameter for a variable, and Helm parses the rest"
 	case s.chart.Kustomization != "":
 		return "Kustomize merges valuesInline by its own rules, and drops a null"
-	case i >= 0 && bytes.Contains(s.Layers[i].Text(), []byte("\n---")):
-		return "the file has a second YAML document"
 	}
 	return "Helm merges it with the defaults of the chart"
 }
@@ -204,7 +201,7 @@ func (a *App) Text(file string) ([]byte, error) {
 	if text, isReplaced := a.index.replaced[file]; isReplaced {
 		return text, nil
 	}
-	if slices.Contains(a.Input.Reads.Missing, file) {
+	if slices.Contains(a.Input.Reads.Missing, file) || a.isLeftOverPatch(file) {
 		return nil, nil
 	}
 	text, err := a.index.read(file)

@@ -69,7 +69,11 @@ func (a *appChange) searchLines(ctx context.Context, wanted []wantedObject, shar
 	for _, w := range wanted {
 		var missed []treediff.Path
 		for _, miss := range group.Where(result.Misses, func(miss linesearch.Miss) bool { return miss.Object == w.Object.ID }) {
-			a.outcome.Missed = append(a.outcome.Missed, w.missed(miss.Field, mask.HideInSentence(a.files.Secrets, a.whyNoLine(miss))))
+			field := w.missed(miss.Field, mask.HideInSentence(a.files.Secrets, a.whyNoLine(miss)))
+			if miss.Blocked != nil {
+				field.Nameable = group.Where([]argoapps.Place{a.Argo.PlaceOf(miss.Blocked.File)}, argoapps.Place.CanBeNamed)
+			}
+			a.outcome.Missed = append(a.outcome.Missed, field)
 			missed = append(missed, miss.Field)
 		}
 		if rest, isWanted := w.without(missed); isWanted {
@@ -128,7 +132,6 @@ func (a *appChange) whyNotWritten(file string, line int) string {
 	if line == 0 {
 		sets = file + " would set this"
 	}
-	withFile := "to change them all, add --file " + phrase.ShellQuote(file)
 	place := a.Argo.PlaceOf(file)
 	readers := phrase.List(place.Apps, maxKeysRead)
 	if len(place.Apps) == 2 {
@@ -140,9 +143,11 @@ func (a *appChange) whyNotWritten(file string, line int) string {
 	case a.repo.File != "":
 		return sets + ", but --file names another file"
 	case place.UnknownAppsOf != "":
-		return sets + " also for apps of the ApplicationSet " + place.UnknownAppsOf + " that git does not show; " + withFile
+		return sets + " also for apps of the ApplicationSet " + place.UnknownAppsOf + " that git does not show"
+	case place.IsLower():
+		return sets + ", but it is not the app's own, so apps outside git may read it [" + appedit.RuleNotOwn + "]"
 	}
-	return phrase.Join("; ", sets+" for "+readers, withFile, place.IgnoreAdvice())
+	return phrase.Join("; ", sets+" for "+readers, place.IgnoreAdvice())
 }
 
 // maskedTexts returns the values of the object that kubectl apl render does not show.

@@ -9,8 +9,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // typeImage is the way out if a container cannot be promoted.
@@ -24,6 +28,7 @@ func Promote(ctx context.Context, repo appedit.Repo, request SetRequest) (*apped
 		return nil, fmt.Errorf("--from: %w", err)
 	}
 	request.From = source.name
+	request.FromApplication = source.application
 	f := newFinder(repo, request.Namespace)
 	targets, missed, err := findOtherTargets(ctx, f, request, source)
 	if err != nil {
@@ -31,9 +36,17 @@ func Promote(ctx context.Context, repo appedit.Repo, request SetRequest) (*apped
 	}
 	p := &promoter{source: source, report: appedit.Promotion{From: source.name, Assumed: source.isAssumed}}
 	for _, ofApp := range group.By(targets, func(t Target) *renderedApp { return t.app }) {
-		if err := p.addApp(ctx, ofApp); err != nil {
+		whole, err := f.applicationOf(ctx, ofApp[0].app)
+		if err != nil {
 			return nil, err
 		}
+		if err := p.addApp(ctx, whole, ofApp); err != nil {
+			return nil, err
+		}
+	}
+	if len(p.paired) == 0 {
+		reason := "no container has a partner in " + source.name + "; check --from, or " + typeImage
+		missed = append(missed, appedit.MissedField{ObjectName: appedit.ObjectName{App: targets[0].app.Name}, Reason: reason})
 	}
 	if f.wholeApps != nil && request.Namespace == "" {
 		p.addOnlyInSource()
@@ -43,18 +56,23 @@ func Promote(ctx context.Context, repo appedit.Repo, request SetRequest) (*apped
 		return nil, err
 	}
 	p.completeReport(edits.Objects)
-	edits.Objects.UnknownKinds = f.unknownKinds()
 	return edits, nil
 }
 
-// findOtherTargets is like findTargets, but leaves out the source, which a pattern such as shop-* fits too. It returns an error if no
-// target is left.
+// findOtherTargets is like findTargets, but leaves out the source, which a pattern such as shop-* fits too. The name of an app also
+// stands for its custom resources with images. It returns an error if no target is left.
 func findOtherTargets(ctx context.Context, f *finder, request SetRequest, source *imageSource) ([]Target, []appedit.MissedField, error) {
 	found, missed, err := findTargets(ctx, f, request)
 	if err != nil {
 		return nil, nil, err
 	}
-	targets := slices.DeleteFunc(slices.Clone(found), source.has)
+	for _, t := range f.objects(f.wholeApps, isCustom) {
+		if len(promotion.ImageFields(t.Object)) > 0 {
+			t.isImplied = true
+			found = append(found, t)
+		}
+	}
+	targets := slices.DeleteFunc(distinct(found), source.has)
 	switch {
 	case len(targets) > 0:
 		return targets, missed, nil
@@ -64,6 +82,26 @@ func findOtherTargets(ctx context.Context, f *finder, request SetRequest, source
 		return nil, nil, fmt.Errorf("%s is both the source and the target; name another app with --app", source.name)
 	}
 	return nil, nil, errors.New("there is no workload to change; check --app and -n")
+}
+
+// applicationOf returns the containers of all sources of an app's Application, as far as they render.
+func (f *finder) applicationOf(ctx context.Context, source *renderedApp) (app promotion.App, _ error) {
+	for ref, c := range f.apps {
+		if c.rendered == source {
+			app.Name = ref.Application
+		}
+	}
+	refs := group.Where(f.repo.Whole().Deployed(), func(ref appedit.Ref) bool { return ref.Application == app.Name && ref.Name != source.Name })
+	if err := f.render(ctx, refs); err != nil {
+		return app, err
+	}
+	app.Containers = source.containers()
+	for _, ref := range refs {
+		if other := f.apps[ref].rendered; other != nil {
+			app.Containers = append(app.Containers, other.containers()...)
+		}
+	}
+	return app, nil
 }
 
 // promoter collects what a promotion wants of its targets, and what its report says.
@@ -76,12 +114,13 @@ type promoter struct {
 	report   appedit.Promotion
 }
 
-// addApp adds the targets of one app. It pairs all containers of the app, so that a partner does not depend on which are named.
-func (p *promoter) addApp(ctx context.Context, targets []Target) error {
+// addApp adds the targets of one source. It pairs all containers of its Application, so that a partner does not depend on which
+// are named.
+func (p *promoter) addApp(ctx context.Context, whole promotion.App, targets []Target) error {
 	if err := p.source.checkBranch(ctx, targets[0].app); err != nil {
 		return err
 	}
-	pairs := promotion.Pairs(targets[0].app.containers(), p.source.containers)
+	pairs := promotion.Pairs(whole, promotion.App{Name: p.source.application, Containers: p.source.containers})
 	for _, t := range targets {
 		own := group.Where(pairs, func(pair promotion.Pair) bool { return pair.Target.Workload == t.Object.ID })
 		lacksImages := len(own) == 0 || slices.ContainsFunc(t.parts, func(part string) bool { return part != "" })
@@ -117,7 +156,7 @@ func (p *promoter) addWorkload(t Target, pairs []promotion.Pair) error {
 		images = append(images, workload.ContainerImage{Container: pair.Target.Name, Image: pair.Promoted().String()})
 		p.report.Images = append(p.report.Images, p.describe(t, name, pair))
 	}
-	wanted, err := t.changedBy(workload.ChangeOfImages(images))
+	wanted, err := t.withImages(images)
 	if err != nil {
 		return err
 	}
@@ -126,6 +165,24 @@ func (p *promoter) addWorkload(t Target, pairs []promotion.Pair) error {
 	}
 	p.wanted = append(p.wanted, wanted)
 	return nil
+}
+
+// withImages returns the object with other images in some of its containers.
+func (t Target) withImages(images []workload.ContainerImage) (wantedObject, error) {
+	fields := promotion.ImageFields(t.Object)
+	if len(fields) == 0 {
+		return t.changedBy(workload.ChangeOfImages(images))
+	}
+	after := deepcopy.Of(t.Object.Tree)
+	for _, field := range fields {
+		for _, image := range images {
+			if image.Container == itempath.String(field.Path) {
+				container, _ := values.Lookup(after, field.At[:len(field.At)-1])
+				kubefields.NestedMap(container)["image"] = image.Image
+			}
+		}
+	}
+	return wantedObject{Target: t, want: t.wantAs(after)}, nil
 }
 
 func (p *promoter) describe(t Target, name appedit.ContainerName, pair promotion.Pair) appedit.PromotedImage {

@@ -14,11 +14,11 @@ import (
 
 // imageSource is the app of set image --from. Its Application can have several sources.
 type imageSource struct {
-	name       string
-	apps       []*renderedApp
-	containers []promotion.Container
-	hiders     []appedit.Hider
-	isAssumed  bool
+	name, application string
+	apps              []*renderedApp
+	containers        []promotion.Container
+	hiders            []appedit.Hider
+	isAssumed         bool
 }
 
 // readImageSource renders the one Application that a name means.
@@ -35,7 +35,7 @@ func readImageSource(ctx context.Context, repo appedit.Repo, name string) (*imag
 	if len(applications) > 1 {
 		return nil, fmt.Errorf("%q fits %d apps; name one of %s", name, len(applications), phrase.List(applications, maxChoices))
 	}
-	source := &imageSource{name: applications[0]}
+	source := &imageSource{name: applications[0], application: applications[0]}
 	if len(refs) == 1 {
 		source.name = refs[0].Name
 	}
@@ -105,6 +105,10 @@ func (s *imageSource) whyNotCopied(pair promotion.Pair) string {
 		return fmt.Sprintf("has a partner without a valid tag or digest in %s: %s", s.name, s.list(pair.Partners))
 	case s.hide(version) != version:
 		return "has a partner whose tag is a secret of " + s.name
+	case pair.NeedsDigest() && pair.Target.Image.Digest != "":
+		return fmt.Sprintf("would lose its digest, since its partner in %s has none: %s", s.name, s.list(pair.Partners))
+	case pair.NeedsDigest():
+		return fmt.Sprintf("has a partner in %s without a digest, whose tag can move or is a placeholder: %s", s.name, s.list(pair.Partners))
 	case !isValid:
 		return "has no valid image to put the tag on"
 	}

@@ -1,50 +1,36 @@
-// Package promotion finds the partner that each container of an app has in another app, for set image --from.
+// Package promotion finds the partner that each container of an app has in another app, for set image --from. A tag on the wrong
+// container can upgrade a database, so a pair is certain, or it has an uncertainty. Nothing is ranked.
 package promotion
 
 import (
-	"path"
 	"slices"
-	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
-// Container is a container or an init container of a workload.
-type Container struct {
-	Workload manifest.ID
-	Name     string
-	// Image has only a Name, with the whole text, if that is no valid image.
-	Image workload.Image
+// App is an Application with the containers of all its sources.
+type App struct {
+	Name       string
+	Containers []Container
 }
-
-// ContainersOf returns the containers of an object that have an image.
-func ContainersOf(o manifest.Object) (containers []Container) {
-	for _, listed := range workload.ImagesOf(o) {
-		image, isValid := workload.ParseImage(listed.Image)
-		if !isValid {
-			image.Name = listed.Image
-		}
-		containers = append(containers, Container{Workload: o.ID, Name: listed.Container, Image: image})
-	}
-	return containers
-}
-
-// imageName returns the last part of the image's name, such as web for registry.example.com/shop/web:1.
-func (c Container) imageName() string { return path.Base(c.Image.Name) }
 
 // Pair is a container of the target, with its partners in the source.
 type Pair struct {
 	Target Container
-	// Partners holds the containers that match best. They all have the same tag and digest, unless there is an Uncertainty.
+	// Partners is nil if only the target has the container. They all have the same tag and digest, unless there is an Uncertainty.
 	Partners []Container
 	// Uncertainty says why the target must not get the tag of its partners, or is "".
 	Uncertainty string
 }
 
-// Differs reports whether a partner has another tag or digest than the target.
-func (p Pair) Differs() bool { return !allHaveVersion(p.Partners, p.Target.Image.Version()) }
+// Differs reports whether the promotion has to change the target, or has to stop at it. A target keeps its digest if the
+// partners have the same tag without one.
+func (p Pair) Differs() bool {
+	present := p.Target.Image
+	keepsDigest := present.Tag != "" && allHaveVersion(p.Partners, workload.Image{Tag: present.Tag}.Version())
+	return p.Uncertainty != "" || (!allHaveVersion(p.Partners, present.Version()) && !keepsDigest)
+}
 
 // Promoted returns the target's image with the tag and the digest of its partners. The pair must have a partner.
 func (p Pair) Promoted() workload.Image {
@@ -58,143 +44,66 @@ func allHaveVersion(containers []Container, version string) bool {
 	return !slices.ContainsFunc(containers, func(c Container) bool { return c.Image.Version() != version })
 }
 
+func haveOneVersion(containers []Container) bool {
+	return allHaveVersion(containers, containers[0].Image.Version())
+}
+
 // Pairs returns a pair for each container of the target app.
-//
-// A container whose partner matches another container better is an extra, such as a CronJob that only production has. An extra
-// follows if it has the same image as that other container today. Otherwise it is pinned on purpose, and has no partner.
-func Pairs(targets, sources []Container) (pairs []Pair) {
-	matches := bestMatches(targets, sources)
-	for _, m := range matches {
-		pair := Pair{Target: m.target}
-		isContested := false
-		for _, source := range m.sources {
-			rival := m.bestRival(source, matches)
-			if rival > m.rank {
-				continue
-			}
-			pair.Partners = append(pair.Partners, source)
-			isContested = isContested || rival == m.rank
+func Pairs(target, source App) (pairs []Pair) {
+	targetNames, sourceNames := plainNames(target, source), plainNames(source, target)
+	byName := map[plainName][]Container{}
+	for _, c := range source.Containers {
+		byName[sourceNames[c]] = append(byName[sourceNames[c]], c)
+	}
+	isPaired := map[plainName]bool{}
+	for _, name := range targetNames {
+		isPaired[name] = true
+	}
+	unpaired := group.Where(source.Containers, func(c Container) bool { return !isPaired[sourceNames[c]] })
+	for _, c := range target.Containers {
+		if partners := byName[targetNames[c]]; partners != nil {
+			pairs = append(pairs, pairByName(c, partners))
+		} else {
+			pairs = append(pairs, pairByImage(c, target.Containers, source.Containers, unpaired))
 		}
-		pair.Uncertainty = pair.uncertainty(isContested)
-		pairs = append(pairs, pair)
 	}
 	return pairs
 }
 
-func (p Pair) uncertainty(isContested bool) string {
+// pairByName pairs a container with the same container of the same workload.
+func pairByName(target Container, partners []Container) Pair {
+	pair := Pair{Target: target, Partners: partners}
 	switch {
-	case !p.Differs():
-		return ""
-	case !allHaveVersion(p.Partners, p.Partners[0].Image.Version()):
-		return "the candidates have different tags or digests"
-	case isContested:
-		return "a container with another image matches the candidate as well"
-	case !areRelated(p.Target.imageName(), p.Partners[0].imageName()):
-		return "the candidate's image has another name"
+	case len(withImageOf(target, partners)) < len(partners):
+		pair.Uncertainty = "the same container runs another image there"
+	case !haveOneVersion(partners):
+		pair.Uncertainty = "several workloads of that name have different tags or digests"
 	}
-	return ""
+	return pair
 }
 
-// areRelated reports whether two images can be builds of one program, as web-staging and web-prod can, unlike redis and valkey.
-func areRelated(a, b string) bool {
-	sharesWord := slices.ContainsFunc(wordsOf(a), func(word string) bool { return slices.Contains(wordsOf(b), word) })
-	return sharesWord || strings.Contains(a, b) || strings.Contains(b, a)
-}
-
-func wordsOf(name string) []string {
-	return strings.FieldsFunc(name, func(r rune) bool { return strings.ContainsRune("-_.:", r) })
-}
-
-// rank says how well two containers match. A higher rank wins.
-type rank int
-
-const (
-	noMatch rank = iota
-	// byImage is for the same last part of the image's name. The next two ranks need that too.
-	byImage
-	// byOneName is for the same name of either the container or its workload, apart from a prefix or a suffix.
-	byOneName
-	byBothNames
-	// byExactNames is for the same container of the same workload, whatever its image.
-	byExactNames
-)
-
-// match is a container of the target, with the containers of the source that have the highest rank for it.
-type match struct {
-	target  Container
-	sources []Container
-	rank    rank
-}
-
-func bestMatches(targets, sources []Container) (matches []match) {
-	targetStems, sourceStems := stemsOf(targets, sources), stemsOf(sources, targets)
-	for _, target := range targets {
-		best := match{target: target}
-		for _, source := range sources {
-			r := rankOf(target, source, targetStems[target] == sourceStems[source])
-			if r > best.rank {
-				best = match{target: target, rank: r}
-			}
-			if r == best.rank && r != noMatch {
-				best.sources = append(best.sources, source)
-			}
-		}
-		matches = append(matches, best)
+// pairByImage pairs a container that the source lacks, if each app runs its image at one tag. Otherwise the container is held
+// on purpose, unless one of the source's unpaired containers may be the same under another name.
+func pairByImage(target Container, targets, sources, unpaired []Container) Pair {
+	candidates := withImageOf(target, sources)
+	// A job that runs psql says nothing about the version of a database.
+	takesTagOfJob := target.RunsOnce && target.Workload.Kind != "StatefulSet"
+	canGiveTag := func(c Container) bool { return takesTagOfJob || !c.RunsOnce }
+	partners := group.Where(candidates, canGiveTag)
+	if len(partners) > 0 && haveOneVersion(candidates) && haveOneVersion(withImageOf(target, targets)) {
+		return Pair{Target: target, Partners: partners}
 	}
-	return matches
+	pair := Pair{Target: target}
+	if renamed := group.Where(withImageOf(target, unpaired), canGiveTag); len(renamed) > 0 {
+		pair.Partners = renamed
+	}
+	if pair.Differs() {
+		pair.Uncertainty = "no workload has its name there, and one of the apps runs the image at several tags"
+	}
+	return pair
 }
 
-func rankOf(target, source Container, hasSameStem bool) rank {
-	hasSameName := target.Name == source.Name
-	hasSameKind := target.Workload.Kind == source.Workload.Kind
-	isSameWorkload := hasSameKind && target.Workload.Name == source.Workload.Name
-	isSimilarWorkload := hasSameKind && hasSameStem
-	switch {
-	case isSameWorkload && hasSameName:
-		return byExactNames
-	case target.imageName() != source.imageName():
-		return noMatch
-	case isSimilarWorkload && hasSameName:
-		return byBothNames
-	case isSimilarWorkload || hasSameName:
-		return byOneName
-	}
-	return byImage
-}
-
-// bestRival returns the highest rank at which a container with another image than the match's own has a source container.
-func (m match) bestRival(source Container, all []match) (best rank) {
-	for _, other := range all {
-		if other.target.Image != m.target.Image && slices.Contains(other.sources, source) {
-			best = max(best, other.rank)
-		}
-	}
-	return best
-}
-
-// stemsOf returns the name of each container's workload without the words of its environment. Such a word is in the names of all
-// workloads of the app that have the image, and in none of the other app's. So staging-web and staging-worker become web and worker.
-func stemsOf(own, other []Container) map[Container]string {
-	stems := map[Container]string{}
-	for _, sameImage := range group.By(own, Container.imageName) {
-		name := sameImage[0].imageName()
-		inOther := group.Where(other, func(c Container) bool { return c.imageName() == name })
-		isOfEnvironment := func(word string) bool {
-			return countWithWord(sameImage, word) == len(sameImage) && countWithWord(inOther, word) == 0
-		}
-		for _, c := range sameImage {
-			stems[c] = strings.Join(slices.DeleteFunc(wordsOf(c.Workload.Name), isOfEnvironment), "-")
-		}
-	}
-	return stems
-}
-
-// countWithWord counts the containers whose workload has a word in its name.
-func countWithWord(containers []Container, word string) (count int) {
-	for _, c := range containers {
-		if slices.Contains(wordsOf(c.Workload.Name), word) {
-			count++
-		}
-	}
-	return count
+// withImageOf returns those of some containers that run the same image as one, at any tag.
+func withImageOf(c Container, others []Container) []Container {
+	return group.Where(others, func(other Container) bool { return isSameImage(c.Image, other.Image) })
 }

@@ -9,50 +9,72 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
-// containers reads words of the form WORKLOAD/CONTAINER=IMAGE.
-func containers(words string) (all []promotion.Container) {
+// app reads words of the form [KIND:]WORKLOAD/CONTAINER=IMAGE. The name of an init container begins with "init".
+func app(name, words string) promotion.App {
+	a := promotion.App{Name: name}
 	for word := range strings.FieldsSeq(words) {
 		names, image, _ := strings.Cut(word, "=")
 		workload, container, _ := strings.Cut(names, "/")
-		pod := map[string]any{"containers": []any{map[string]any{"name": container, "image": image}}}
-		object := manifest.Object{ID: manifest.ID{Kind: "Pod", Name: workload}, Tree: map[string]any{"spec": pod}}
-		all = append(all, promotion.ContainersOf(object)...)
+		id := manifest.ID{Group: "apps", Kind: "Deployment", Name: workload}
+		if kind, name, hasKind := strings.Cut(workload, ":"); hasKind {
+			id = manifest.ID{Group: map[string]string{"Job": "batch", "StatefulSet": "apps"}[kind], Kind: kind, Name: name}
+		}
+		list := map[bool]string{false: "containers", true: "initContainers"}[strings.HasPrefix(container, "init")]
+		pod := map[string]any{"spec": map[string]any{list: []any{map[string]any{"name": container, "image": image}}}}
+		object := manifest.Object{ID: id, Tree: map[string]any{"spec": map[string]any{"template": pod}}}
+		a.Containers = append(a.Containers, promotion.ContainersOf(object)...)
 	}
-	return all
+	return a
 }
 
+//nolint:dupword // Each container has one word of the result.
 func TestPairs(t *testing.T) {
 	digest := "@sha256:" + strings.Repeat("a", 64)
-	// want has a word for each target: its promoted image, "alone" or "uncertain".
+	// want has a word for each target: its promoted image, "alone", "same", "uncertain", or "digest" if it needs one.
 	for name, tc := range map[string]struct{ targets, sources, want string }{
-		"the same names":                 {"web/a=app:1 web/b=app:1", "web/b=app:3 web/a=app:2", "app:2 app:3"},
-		"a prefix":                       {"web/a=app:1 job/a=app:1", "staging-job/a=app:3 staging-web/a=app:2", "app:2 app:3"},
-		"release names":                  {"shop-prod/a=app:1 shop-prod-job/a=app:1", "shop-dev/a=app:2 shop-dev-job/a=app:3", "app:2 app:3"},
-		"containers named by a release":  {"prod-web/prod=app:1 prod-job/prod=app:1", "dev-web/dev=app:2 dev-job/dev=app:3", "app:2 app:3"},
-		"only the container's name":      {"x/a=app:1", "y/a=app:2 z/b=app:3", "app:2"},
-		"only the image's name":          {"x/a=mirror.test:5000/hub/app:1", "y/b=registry.test:443/app:2", "mirror.test:5000/hub/app:2"},
-		"a canary in the source":         {"web/a=app:1", "dev-web/a=app:2 dev-web-canary/a=app:3", "app:2"},
-		"candidates that agree":          {"x/a=app:1", "y/a=app:2 z/a=app:2", "app:2"},
-		"candidates that differ":         {"x/a=app:1", "y/a=app:1 z/a=app:2", "uncertain"},
-		"two targets for one candidate":  {"x/a=app:1 y/a=app:2", "z/a=app:2", "uncertain app:2"},
-		"an extra with the same image":   {"web/a=app:1 job/a=app:0 cron/a=app:1", "web/a=app:2 job/a=app:3", "app:2 app:3 app:2"},
-		"an extra that is pinned":        {"web/a=app:1 web-old/a=app:0", "dev-web/a=app:2", "app:2 alone"},
-		"an extra between two":           {"web/a=app:1 job/a=app:1 cron/a=app:1", "web/a=app:2 job/a=app:3", "app:2 app:3 uncertain"},
-		"another image elsewhere":        {"web/a=app:1", "dev-web/a=other:2", "alone"},
-		"an image for each environment":  {"web/a=app-prod:1", "web/a=app-dev:2", "app-prod:2"},
-		"another program in a container": {"cache/a=redis:7", "cache/a=valkey:8", "uncertain"},
-		"a tag with a digest":            {"web/a=app:1", "web/a=app:2" + digest, "app:2" + digest},
-		"only a digest":                  {"web/a=app:1", "web/a=app" + digest, "app" + digest},
-		"the old digest goes":            {"web/a=app:1" + digest, "web/a=app:2", "app:2"},
-		"a target without a tag":         {"web/a=registry.test:5000/app", "web/a=app:2", "registry.test:5000/app:2"},
+		"the same names":                {"web/a=app:1 web/b=app:1", "web/b=app:3 web/a=app:2", "app:2 app:3"},
+		"a prefix":                      {"web/a=app:1 job/a=app:1", "blue-job/a=app:3 blue-web/a=app:2", "app:2 app:3"},
+		"release names":                 {"shop-prod/a=app:1 shop-prod-job/a=app:1", "shop-dev/a=app:2 shop-dev-job/a=app:3", "app:2 app:3"},
+		"containers named by a release": {"prod/prod=app:1 prod-job/prod=app:1", "dev/dev=app:2 dev-job/dev=app:3", "app:2 app:3"},
+		"a workload without the prefix": {"prod-web/a=app:1 prod-job/a=app:1 redis/a=redis:7", "dev-web/a=app:2 dev-job/a=app:3 redis/a=redis:7", "app:2 app:3 same"},
+		"one workload of several":       {"prod-web-worker/a=app:1", "web/a=app:2 web-worker/a=app:3", "app:3"},
+		"only the container's name":     {"x/a=app:1", "y/a=app:2 z/b=app:3", "uncertain"},
+		"only the image":                {"x/a=mirror.test:5000/hub/app:1", "y/b=registry.test:443/app:2", "mirror.test:5000/hub/app:2"},
+		"a canary in the source":        {"web/a=app:1", "dev-web/a=app:2 dev-web-canary/a=app:3", "app:2"},
+		"candidates that agree":         {"x/a=app:1", "y/a=app:2 z/a=app:2", "app:2"},
+		"candidates that differ":        {"worker/a=app:1", "web/a=app:2 web-old/a=app:1", "uncertain"},
+		"two tags in the target":        {"x/a=app:1 y/a=app:2", "z/a=app:2", "uncertain same"},
+		"a renamed workload":            {"web/a=app:1 job/a=app:1", "front/a=app:3 job/a=app:2", "uncertain app:2"},
+		"two registries":                {"eu/a=eu.test/app:1 us/a=us.test/app:1", "web/a=app:2", "eu.test/app:2 us.test/app:2"},
+		"an extra with the same tag":    {"web/a=app:1 cron/a=app:1", "web/a=app:2", "app:2 app:2"},
+		"an extra that is held":         {"web/a=app:1 web-old/a=app:0", "dev-web/a=app:2", "app:2 alone"},
+		"an extra between two":          {"web/a=app:1 job/a=app:1 cron/a=app:1", "web/a=app:2 job/a=app:3", "app:2 app:3 alone"},
+		"a database and a job":          {"StatefulSet:db/a=postgres:15 pg/a=postgres:15", "Job:db/a=postgres:17 web/init=postgres:17", "alone alone"},
+		"a job and a service":           {"Job:migrate/a=app:1", "web/a=app:2", "app:2"},
+		"another image elsewhere":       {"web/a=app:1", "mail/a=other:2", "alone"},
+		"an image for each environment": {"web/a=r.test/prod/app-prd:1", "web/a=r.test/dev/app-dev:2", "r.test/prod/app-prd:2"},
+		"the images of two teams":       {"web/a=billing/api:1", "web/a=search/api:2", "uncertain"},
+		"an image that ends alike":      {"web/a=node-exporter:1 db/a=postgrest:1", "web/a=exporter:1 db/a=postgres:2", "uncertain uncertain"},
+		"a tag with a digest":           {"web/a=app:1", "web/a=app:latest" + digest, "app:latest" + digest},
+		"only a digest":                 {"web/a=app:1", "web/a=app" + digest, "app" + digest},
+		"a digest would go":             {"web/a=app:1" + digest + " web/b=app:1" + digest, "web/a=app:2 web/b=app:1", "digest same"},
+		"tags that name no build": {
+			"w/a=app:1 w/b=app:1 w/c=app:1 w/d=app:1 w/e=app:1 w/f=app:latest", "w/a=app:main w/b=app:PLACEHOLDER w/c=app:3-latest w/d=app:0.0.0 w/e=app:sha-abcdefa w/f=app:latest",
+			"digest digest digest digest app:sha-abcdefa same",
+		},
+		"a target without a tag": {"web/a=registry.test:5000/app", "web/a=app:2", "registry.test:5000/app:2"},
 	} {
 		var got []string
-		for _, pair := range promotion.Pairs(containers(tc.targets), containers(tc.sources)) {
+		for _, pair := range promotion.Pairs(app("shop-prod", tc.targets), app("shop-dev", tc.sources)) {
 			switch {
 			case pair.Partners == nil:
 				got = append(got, "alone")
 			case pair.Uncertainty != "":
 				got = append(got, "uncertain")
+			case !pair.Differs():
+				got = append(got, "same")
+			case pair.NeedsDigest():
+				got = append(got, "digest")
 			default:
 				got = append(got, pair.Promoted().String())
 			}
@@ -69,7 +91,7 @@ func TestIsDowngrade(t *testing.T) {
 		"latest 1.0": false, "9f3c2ab 1a2b3c4": false,
 	} {
 		present, promoted, _ := strings.Cut(tags, " ")
-		pairs := promotion.Pairs(containers("web/a=app:"+present), containers("web/a=app:"+promoted))
+		pairs := promotion.Pairs(app("prod", "web/a=app:"+present), app("dev", "web/a=app:"+promoted))
 		fixture.Same(t, tags, pairs[0].IsDowngrade(), want)
 	}
 }

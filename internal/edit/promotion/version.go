@@ -39,3 +39,18 @@ func numbersOf(dotted string) (numbers []int) {
 	}
 	return numbers
 }
+
+var (
+	// looseTag matches a tag that names no one build: it has no digit, as main and PLACEHOLDER, or says that it moves, or is 0.0.0.
+	looseTag = regexp.MustCompile(`(?i)^\D*$|(^|[-_.])(latest|snapshot|placeholder)([-_.]|$)|^v?0\.0\.0$`)
+	// commitTag matches a commit that happens to have no digit.
+	commitTag = regexp.MustCompile(`(^|[-_.])[a-f]{7,}$`)
+)
+
+// NeedsDigest reports whether the partners lack a digest that the target has to get: their tag can move or is a placeholder, or
+// the target has a digest today. The pair must have a partner.
+func (p Pair) NeedsDigest() bool {
+	promoted := p.Promoted()
+	isLoose := looseTag.MatchString(promoted.Tag) && !commitTag.MatchString(promoted.Tag)
+	return promoted.Digest == "" && (isLoose || p.Target.Image.Digest != "")
+}

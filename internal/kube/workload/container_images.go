@@ -6,7 +6,10 @@ import (
 )
 
 // ContainerImage is an image as a manifest has it, with the name of its container.
-type ContainerImage struct{ Container, Image string }
+type ContainerImage struct {
+	Container, Image string
+	IsInit           bool
+}
 
 // ImagesOf returns the images of an object's own pods that set image can change, those of init containers too. It leaves out a
 // container whose image an operator chooses.
@@ -22,9 +25,11 @@ func ImagesOf(o manifest.Object) (images []ContainerImage) {
 		}
 		return images
 	}
-	for _, container := range containersOf(kubefields.NestedMap(o.Tree, k.template...)) {
+	pod := kubefields.NestedMap(o.Tree, k.template...)
+	regular := len(kubefields.Nested[[]any](pod, "spec", "containers"))
+	for i, container := range containersOf(pod) {
 		if text := kubefields.NestedString(container, string(image)); text != "" {
-			images = append(images, ContainerImage{Container: k.containerName(container), Image: text})
+			images = append(images, ContainerImage{Container: k.containerName(container), Image: text, IsInit: i >= regular})
 		}
 	}
 	return images

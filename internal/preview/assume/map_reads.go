@@ -1,6 +1,7 @@
 package assume
 
 import (
+	"bytes"
 	"maps"
 	"path"
 	"regexp"
@@ -125,7 +126,7 @@ func reached(s *render.Source, reads *source.Reader) (files []string) {
 func (m *Map) reachedOnceMended(n *graph.Node) (files []string) {
 	app, err := argocd.New(n.Tree)
 	if err != nil {
-		return pathsIn(n.Side.Tree, n.File)
+		return pathsIn(n.Side, n.File)
 	}
 	sources, _ := render.AllSources(app) // The Application is reported as invalid.
 	for _, s := range group.Where(sources, argocd.Source.Renders) {
@@ -143,12 +144,12 @@ var (
 )
 
 // pathsIn returns the files that the Applications in a file probably name, if that cannot be parsed.
-func pathsIn(tree *source.Tree, file string) (files []string) {
-	text, _ := tree.ReadFile(file) // A generated manifest has no file.
+func pathsIn(side *graph.Side, file string) (files []string) {
+	text, _ := side.Tree.ReadFile(file) // A generated manifest has no file.
 	folders := []string{"."}
 	for _, match := range pathField.FindAllSubmatch(text, maxBrokenPaths) {
 		folders = append(folders, string(match[1]))
-		files = append(files, path.Join(string(match[1]), render.DefaultsFile))
+		files = append(files, filesOfSource(side, path.Clean(string(match[1])), bytes.Contains(text, []byte("recurse")))...)
 	}
 	for _, match := range listedFile.FindAllSubmatch(text, maxBrokenPaths) {
 		for _, dir := range folders {
@@ -156,6 +157,21 @@ func pathsIn(tree *source.Tree, file string) (files []string) {
 		}
 	}
 	return files
+}
+
+// filesOfSource returns what a source with a path reads by itself: the values.yaml of a chart, all that a kustomization refers to,
+// or the manifests of a folder.
+func filesOfSource(side *graph.Side, folder string, isRecursive bool) []string {
+	folder = side.Tree.RealPath(folder)
+	if changeset.Has(side.Tree, path.Join(folder, "Chart.yaml")) {
+		return []string{path.Join(folder, render.DefaultsFile)}
+	}
+	if _, isKustomization := side.Kustomizations().ByFolder[folder]; isKustomization {
+		return side.Kustomizations().ReferredFrom(folder)
+	}
+	return group.Where(side.Tree.Paths(), func(file string) bool {
+		return path.Dir(file) == folder || (isRecursive && changeset.Paths{folder: true}.Covers(file))
+	})
 }
 
 // maxBrokenPaths limits the folders and the value files that are taken from a file that cannot be parsed.

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/environment"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 )
@@ -82,7 +83,8 @@ func shapesOf(name string) (shapes []string) {
 }
 
 // layersBelow returns the files that an unread file probably shares with the Helm sources that have a value file. It reports false if
-// there is no such source, or if the unread file seems to be for another chart or another program.
+// there is no such source, or if the unread file seems to be for another chart or another program. It leaves out the files of
+// another environment: envs/prod/network.yaml does not come after envs/staging/image.yaml.
 func (m *Map) layersBelow(file, unread string) (lower []string, isAlike bool) {
 	for _, reader := range m.readers[file] {
 		in := reader.Input
@@ -113,7 +115,7 @@ func (m *Map) layersBelow(file, unread string) (lower []string, isAlike bool) {
 			lower = append(lower, file)
 		}
 	}
-	return lower, isAlike
+	return group.Where(lower, func(below string) bool { return environment.NamesAll(unread, below) }), isAlike
 }
 
 // isCommonTo reports whether the name of a first value file says that another one in its folder comes after it.

@@ -1,6 +1,7 @@
 package relations
 
 import (
+	"cmp"
 	"path"
 	"slices"
 
@@ -10,7 +11,8 @@ import (
 // groups tells which apps belong to one installation of Argo CD. A repo can hold several, such as one for each
 // environment, and each of them calls its own cluster the local one.
 type groups struct {
-	// of holds the group of each app: the folder of its root, or that root itself if it is assumed.
+	// of holds the group of each app: the folder of its root, or that root itself if it is assumed. Two files of one folder
+	// are groups of their own if their roots lead to an Application of the same name.
 	of map[*graph.Pair]string
 	// apart holds the groups that have an Application of the same name, and so cannot be one installation.
 	apart map[[2]string]bool
@@ -19,9 +21,13 @@ type groups struct {
 func newGroups(pairs []*graph.Pair) groups {
 	g := groups{of: map[*graph.Pair]string{}, apart: map[[2]string]bool{}}
 	byID := map[string][]string{}
+	standsAlone := filesOfRivalRoots(pairs)
 	for _, p := range pairs {
 		root := p.Root().Node()
 		group := path.Dir(root.File)
+		if standsAlone[root.File] {
+			group = root.File
+		}
 		if root.Guessed {
 			group = "assumed " + root.Name
 		}
@@ -35,6 +41,26 @@ func newGroups(pairs []*graph.Pair) groups {
 		}
 	}
 	return g
+}
+
+// filesOfRivalRoots returns the files of the roots that have an Application of the same name as the root in another file of
+// their folder.
+func filesOfRivalRoots(pairs []*graph.Pair) map[string]bool {
+	rivals := map[string]bool{}
+	first := map[[2]string]string{}
+	for _, p := range pairs {
+		if p.After == nil || p.After.Guessed {
+			continue
+		}
+		file := p.Root().Node().File
+		key := [2]string{path.Dir(file), p.After.ID()}
+		first[key] = cmp.Or(first[key], file)
+		if first[key] != file {
+			rivals[file] = true
+			rivals[first[key]] = true
+		}
+	}
+	return rivals
 }
 
 // shareArgoCD reports whether two apps are taken to have the same Argo CD.

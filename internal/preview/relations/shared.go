@@ -6,6 +6,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -14,26 +15,34 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// sharedObjects finds the added objects that another app applies too. Argo CD tracks neither hooks nor CRDs that way.
+// sharedObjects finds the added and changed objects that another app applies too. Argo CD tracks neither hooks nor CRDs that way.
 func (x *index) sharedObjects(ctx context.Context, p *graph.Pair) (problems []Problem) {
-	added := slices.DeleteFunc(x.added(p), func(o manifest.Object) bool { return o.Hook || o.Tree == nil || o.ID.Kind == dryrun.DefinitionKind })
-	if p.After.Guessed || len(added) == 0 {
+	edits := group.Where(x.edits(p), func(e syncrisk.Edit) bool {
+		isTracked := e.After.Tree != nil && !e.After.Hook && e.ID.Kind != dryrun.DefinitionKind
+		return isTracked && syncrules.Applied(e.After.Tree)
+	})
+	if p.After.Guessed || len(edits) == 0 {
 		return nil
 	}
 	for _, other := range x.neighbours(p) {
 		if !x.groups.shareArgoCD(p, other) || other.Node().Guessed {
 			continue
 		}
-		for _, o := range added {
-			if x.mayHave(other, o.ID.Namespace, o.ID.Name) {
-				problems = append(problems, x.sharedWith(ctx, p, other, o)...)
+		for _, e := range edits {
+			// A change of one app does not render all apps of its namespace.
+			isWorthRender := e.Change == manifest.Added || x.synced[other] != nil || x.mentions(other, e.ID.Name)
+			if isWorthRender && x.mayHave(other, e.ID.Namespace, e.ID.Name) {
+				problems = append(problems, x.sharedWith(ctx, p, other, e)...)
 			}
 		}
 	}
 	return problems
 }
 
-func (x *index) sharedWith(ctx context.Context, p, other *graph.Pair, o manifest.Object) []Problem {
+// sharedWith returns the problem of an edited object that another app applies too. If the object is not new in its app, that is
+// only the other content, which the next sync of the other app puts back.
+func (x *index) sharedWith(ctx context.Context, p, other *graph.Pair, e syncrisk.Edit) []Problem {
+	o := manifest.Object{ID: e.ID, Tree: e.After.Tree}
 	copyOn := func(s *graph.Side) object {
 		objects := x.objectsOf(ctx, other, s)
 		if i := slices.IndexFunc(objects, func(copied manifest.Object) bool { return copied.ID == o.ID && !copied.Hook }); i >= 0 {
@@ -43,10 +52,11 @@ func (x *index) sharedWith(ctx context.Context, p, other *graph.Pair, o manifest
 	}
 	before, after := copyOn(x.Apps.Base), copyOn(x.Apps.Work)
 	isOwnApp := o.ID.Group == graph.ArgoGroup && o.ID.Kind == argocd.Kind && o.ID.Name == other.Node().Name
+	isAdded, isEqual := e.Change == manifest.Added, values.Equal(after, o.In(o.ID.Namespace).Tree)
 	switch {
-	case before == nil && after == nil, isOwnApp:
+	case before == nil && after == nil, isOwnApp, !isAdded && isEqual:
 		return nil
-	case syncrules.PolicyOf(p.After.App).FailsOnShared:
+	case isAdded && syncrules.PolicyOf(p.After.App).FailsOnShared:
 		condition := ""
 		if before == nil {
 			condition = "if " + other.Name() + " syncs first"
@@ -64,7 +74,7 @@ func (x *index) sharedWith(ctx context.Context, p, other *graph.Pair, o manifest
 	if syncrules.PolicyOf(other.After.App).FailsOnShared {
 		return []Problem{newNote(p, RuleShared, finding.Warning, message+", and its syncs will fail on "+syncrules.FailOnSharedOption, next).about(o)}
 	}
-	if o.ID.Kind == "Namespace" || values.Equal(after, o.In(o.ID.Namespace).Tree) {
+	if o.ID.Kind == "Namespace" || isEqual {
 		return []Problem{newNote(p, RuleShared, finding.Info, message, next).about(o)}
 	}
 	return []Problem{newNote(p, RuleShared, finding.Warning, message+", with other content", next).about(o)}

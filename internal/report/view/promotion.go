@@ -21,10 +21,7 @@ func downgradesOf(p appedit.Promotion) []appedit.PromotedImage {
 
 // promotionWarning returns a phrase for the first line if a promotion may not be what was meant, or else "".
 func promotionWarning(p appedit.Promotion) string {
-	switch downgrades := len(downgradesOf(p)); {
-	case p.From != "" && p.Paired == 0:
-		return "no container has a partner in " + p.From
-	case downgrades > 0:
+	if downgrades := len(downgradesOf(p)); downgrades > 0 {
 		return "this takes " + finding.Count(downgrades, "container") + " back to an older version"
 	}
 	return ""

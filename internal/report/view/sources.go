@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
@@ -55,7 +56,7 @@ func sourcesHeading(list *argoapps.List) *report.Report {
 		apps += " with " + finding.Count(len(list.Items), "source")
 		noun = "source"
 	}
-	editable := len(group.Where(list.Items, func(a argoapps.Listed) bool { return editPlace(a) != "" }))
+	editable := len(group.Where(list.Items, func(a argoapps.Listed) bool { return View{}.editPlace(a) != "" }))
 	switch {
 	case len(list.Items) == 0 && len(list.Assumed) > 0:
 		return &report.Report{Verdict: finding.Count(len(list.Assumed), "assumed app") + ", and no known one."}
@@ -95,7 +96,7 @@ func (v View) SourceTable(items []argoapps.Listed) report.Group {
 		if a.RepoURL != "" || v.Wide {
 			source = phrase.Join(" ", source, appspec.ShortRevision(a.Revision))
 		}
-		row := []string{a.App, orDash(source), orDash(phrase.Join(" on ", a.Namespace, a.Cluster)), orDash(editPlace(a))}
+		row := []string{a.App, orDash(source), orDash(phrase.Join(" on ", a.Namespace, a.Cluster)), orDash(v.editPlace(a))}
 		if v.Wide {
 			row = append(row, orDash(a.RepoURL), finding.Finding{File: a.File, Line: a.Line}.Place())
 		}
@@ -119,10 +120,14 @@ func (v View) narrowSources(table report.Group, width int) report.Group {
 	return table
 }
 
-// editPlace returns the file that takes an app's new keys, or the folder of an app without a chart, or "".
-func editPlace(a argoapps.Listed) string {
+// editPlace returns the file that takes an app's new keys, or the folder of an app without a chart, or "". With -o wide, the app's
+// other own files follow that file.
+func (v View) editPlace(a argoapps.Listed) string {
 	if a.EditFile == "" && a.EditFolder != "" {
 		return a.EditFolder + "/"
+	}
+	if v.Wide && a.EditFile != "" {
+		return strings.Join(group.Once(append([]string{a.EditFile}, a.OwnFiles...)), ",")
 	}
 	return a.EditFile
 }

@@ -63,7 +63,6 @@ func (v View) Edits(edits *appedit.Edits) *report.Report {
 	if len(edits.Apps) == 0 {
 		r.Next = stepsAfterMiss(wanted)
 	}
-	r.Next = append(r.Next, stepsWithoutPlace(edits)...)
 	r.Next = append(r.Next, v.manualSyncs(effect.Apps)...)
 	return r
 }

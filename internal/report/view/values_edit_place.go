@@ -1,7 +1,6 @@
 package view
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
@@ -36,8 +35,6 @@ func (v View) withoutPlace(edits *appedit.Edits) (groups []report.Group) {
 
 func whyNotWritten(place argoapps.Place) string {
 	switch {
-	case place.IsUnapplied():
-		return place.Obstacle + "; to apply it by hand, add --file " + phrase.ShellQuote(place.File)
 	case place.Obstacle != "":
 		return place.Obstacle
 	case place.UnknownAppsOf != "":
@@ -45,42 +42,9 @@ func whyNotWritten(place argoapps.Place) string {
 	case place.IsShared():
 		return phrase.Join("; ", "it is shared", place.IgnoreAdvice())
 	case place.IsLower():
-		return "it is not the app's own, so apps outside git may read it"
+		return "it is not the app's own, so apps outside git may read it [" + appedit.RuleNotOwn + "]"
 	}
 	return "it cannot take this key"
-}
-
-// stepsWithoutPlace suggests the file that changes the fewest apps, if --file can name one for all edited apps.
-func stepsWithoutPlace(edits *appedit.Edits) []string {
-	unplaced := group.Where(edits.Apps, func(a *appedit.EditResult) bool { return a.NoPlace != nil })
-	if len(unplaced) == 0 {
-		return nil
-	}
-	offered := group.Where(unplaced[0].NoPlace.Places, func(p argoapps.Place) bool { return p.IsShared() || p.IsMissing() || p.IsLower() })
-	var best *argoapps.Place
-	for _, place := range offered {
-		lacksPlace := func(a *appedit.EditResult) bool {
-			return a.NoPlace == nil || !slices.ContainsFunc(a.NoPlace.Places, func(p argoapps.Place) bool { return p.File == place.File })
-		}
-		isLaterFile := best != nil && len(place.Apps) == len(best.Apps) && place.Field == ""
-		changesFewest := best == nil || len(place.Apps) < len(best.Apps) || isLaterFile
-		if changesFewest && !slices.ContainsFunc(edits.Apps, lacksPlace) {
-			best = &place
-		}
-	}
-	switch {
-	case len(offered) == 0:
-		return nil
-	case best == nil:
-		return []string{"edit " + unplaced[0].App + " apart from the other apps, since no one file takes all their edits"}
-	case best.UnknownAppsOf != "":
-		return []string{"to change the app on all clusters, add --file " + phrase.ShellQuote(best.File)}
-	case best.IsShared():
-		return []string{"to change the " + finding.Count(len(best.Apps), "app") + " that read the file, add --file " + phrase.ShellQuote(best.File)}
-	case best.IsLower():
-		return []string{"if no app outside git reads the file, add --file " + phrase.ShellQuote(best.File)}
-	}
-	return []string{"to create the file, add --file " + phrase.ShellQuote(best.File)}
 }
 
 // overridden returns a sentence that names the lines of lower files which an accepted edit overrides, if there are any.

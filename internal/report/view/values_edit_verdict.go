@@ -46,7 +46,7 @@ func (v View) refusal(edits *appedit.Edits, errors int) string {
 	}
 	switch {
 	case refusing != nil && errors == 0: // Only the lack of a place refuses an edit without an error.
-		return "no file that only " + v.list(refusing) + " reads can take the edit"
+		return "no own file of " + v.list(refusing) + " can take the edit"
 	case refusing != nil:
 		return "the edit of " + v.list(refusing) + " has " + finding.Count(errors, "error")
 	case edits.MissesFields():
@@ -62,18 +62,13 @@ func editWarning(edits *appedit.Edits, effect *result.Report, warnings []finding
 	idle := slices.IndexFunc(warnings, func(f finding.Finding) bool { return f.Rule == overridestate.RuleIdle })
 	stuck := slices.IndexFunc(warnings, func(f finding.Finding) bool { return syncrisk.DoubtsArrival(f.Rule) })
 	assumed := slices.IndexFunc(edits.Apps, func(a *appedit.EditResult) bool { return a.WhyAssumed() != "" })
-	notOwn := slices.IndexFunc(warnings, func(f finding.Finding) bool { return f.Rule == appedit.RuleNotOwn })
 	causes := decision.Decide(decision.Writer{}, edits.Brought()...).Causes
 	stopsForFinding := len(causes) > 0 && !slices.Contains(syncrisk.RiskKinds(), syncrisk.RiskKind(causes[0].Rule))
 	switch worst := danger(effect); {
 	case stopsForFinding:
 		return Cause(causes[0])
-	case worst != "" && notOwn >= 0:
-		return "this change " + worst + ", and apps outside git may read " + warnings[notOwn].File
 	case worst != "":
 		return "this change " + worst
-	case notOwn >= 0:
-		return "apps outside git may read " + warnings[notOwn].File
 	case stuck >= 0:
 		return meaningOf(warnings[stuck])
 	case isIgnored(effect):

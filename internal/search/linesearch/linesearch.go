@@ -63,10 +63,7 @@ const (
 	Own Access = iota
 	// Joint is for an own file that other apps read, which are all edited too.
 	Joint
-	// Lower is for a file that is not the app's own, such as a base, and that no further app is known to read. It is written only
-	// if no own file can take the edit.
-	Lower
-	// Shared is for a file that further apps read, or that is generated. The app's overlay may override it.
+	// Shared is for a file that is not the app's own, that further apps read, or that is generated. The app's overlay may override it.
 	Shared
 	// Closed is for a file that is never written, such as an encrypted one.
 	Closed
@@ -132,8 +129,6 @@ type state struct {
 	copied []CopiedList
 	// sources holds the Sources of the fields that have been changed so far.
 	sources []Source
-	// writesLower is true while the search tries the files whose access is Lower.
-	writesLower bool
 	// parsed caches the documents by their texts, and accesses the results of Access. All states of a search share both.
 	parsed   map[fileText]parsedText
 	accesses map[string]Access
@@ -236,8 +231,7 @@ func (s state) text(file string) []byte {
 	return s.Files[file]
 }
 
-// access returns the right to edit a file. A new patch is as much the app's own as its kustomization. A lower file counts as
-// shared, unless the state has writesLower.
+// access returns the right to edit a file. A new patch is as much the app's own as its kustomization.
 func (s state) access(file string) Access {
 	if _, isKnown := s.accesses[file]; !isKnown {
 		owner := file
@@ -245,9 +239,6 @@ func (s state) access(file string) Access {
 			owner = s.Kustomization
 		}
 		s.accesses[file] = s.Access(owner)
-	}
-	if s.accesses[file] == Lower && !s.writesLower {
-		return Shared
 	}
 	return s.accesses[file]
 }

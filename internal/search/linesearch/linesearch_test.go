@@ -161,9 +161,6 @@ func TestFind(t *testing.T) {
 			field: "spec.template.spec.containers", value: "[{name: b, image: db}, {name: a, image: 'shop:v1'}]",
 			want: replaced{base: {"{name: a, image: shop}\n      - {name: b, image: db}", "{name: b, image: db}\n      - {name: a, image: shop}"}},
 		},
-		"the overlay before a lower file": {
-			base: linesearch.Lower, field: "spec.replicas", value: "5", want: replaced{overlay: {"base\n", "base\nreplicas:\n- name: web\n  count: 5\n"}},
-		},
 		"a tag below a rename": {lines: entry + "  newName: other\n", field: image, value: "other:2", want: replaced{base: {"shop:1", "shop:2"}}},
 		"a shared image": {
 			base: linesearch.Shared, field: image, value: "shop:v2", want: replaced{overlay: {"base\n", "base\n" + entry + "  newTag: v2\n"}}, said: "api",

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"maps"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
@@ -74,21 +73,8 @@ func (s state) newAttempt(want keysearch.Want, c treediff.Change) attempt {
 	return attempt{state: s, want: want, change: c, before: before, miss: &Miss{Object: want.ID, Field: c.Path}}
 }
 
-// reach returns the state with one more change of an object, or else the same state and the reason. It tries the lower files only
-// if the app's own cannot take the change.
+// reach returns the state with one more change of an object, or else the same state and the reason.
 func (s state) reach(ctx context.Context, want keysearch.Want, c treediff.Change) (state, *Miss) {
-	next, miss := s.reachInWritable(ctx, want, c)
-	if miss == nil || !slices.Contains(slices.Collect(maps.Values(s.accesses)), Lower) {
-		return next, miss
-	}
-	s.writesLower = true
-	next, miss = s.reachInWritable(ctx, want, c)
-	next.writesLower = false
-	return next, miss
-}
-
-// reachInWritable is like reach, but tries only the files that the state may write.
-func (s state) reachInWritable(ctx context.Context, want keysearch.Want, c treediff.Change) (state, *Miss) {
 	a := s.newAttempt(want, c)
 	if a.want.Lacks(s.objects) == nil { // An earlier edit has set this field too.
 		return s, nil

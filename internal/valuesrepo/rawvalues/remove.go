@@ -2,6 +2,7 @@ package rawvalues
 
 import (
 	"bytes"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -39,7 +40,10 @@ func Remove(doc *values.Document, text []byte, path values.Path) ([]byte, error)
 		func() []byte { return withoutFlowEntry(text, line, column) },
 	} {
 		edited := edit()
-		if len(edited) == len(text) {
+		if values.IsJSON(name, text) { // The last entry of a map leaves the comma before it.
+			edited = lastComma.ReplaceAll(edited, []byte("$1"))
+		}
+		if len(edited) == len(text) || (values.IsJSON(name, text) && !values.IsJSON(name, edited)) {
 			continue
 		}
 		again, err := values.Parse(name, edited)
@@ -50,6 +54,9 @@ func Remove(doc *values.Document, text []byte, path values.Path) ([]byte, error)
 	return nil, &values.Error{Name: name, Line: line, Column: column,
 		Message: "cannot remove this key without affecting other content; edit the file by hand"}
 }
+
+// lastComma matches a comma that ends a line of JSON before a closing brace. No string of JSON has a line break.
+var lastComma = regexp.MustCompile(`,([ \t\r]*\n\s*\})`)
 
 // keepsDigits reports whether long numbers kept their digits. Removing an anchor can rebind an alias to another value.
 func keepsDigits(edited *values.Document, old []byte) bool {

@@ -401,17 +401,16 @@ rules:
     kubectl apply -f apps/shop.yaml
 
 - id: file-not-own
-  severity: warning
-  class: notice
-  meaning: apps outside git may read the edited file
+  severity: error
+  class: harm
+  meaning: the edit would go to a file that is not the app's own
   cause: >-
-    No file of the app's own can take the edit, so it goes to a lower file, such as a base or a common value file. No other
-    app in git reads that file, but one whose Application is elsewhere may. The same holds for the value file before an
-    encrypted one, for a folder behind a symbolic link, and for an Application that an overlay takes from a base and gives
-    another destination.
+    Only a file such as a base or a common value file could take the edit. No other app in git reads that file, but one whose
+    Application is elsewhere may. So nothing is written. The same holds for a folder behind a symbolic link, and for an
+    Application that an overlay takes from a base and gives another destination.
   fix: >-
-    Pass the other Applications with `-f`, or give the app a value file or an overlay of its own. If only this app reads the
-    file, name it with `--file`.
+    If only this app reads the file, name it with `--file`; the report has the command. Or give the app an overlay, or a value
+    file whose path has the app's environment.
   example: |-
     kubectl apl values shop-staging --unset replicas --file values/common.yaml
 
