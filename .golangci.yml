@@ -91,7 +91,7 @@ linters:
             - "!**/internal/{kube/apicheck,model/apitypes,lib/notranslations}/*.go"
           deny: [{pkg: k8s.io/cli-runtime, desc: *confined}, {pkg: k8s.io/client-go, desc: *confined}, {pkg: k8s.io/kubectl, desc: *confined}]
         apiserver:
-          files: [*all, "!$test", "!**/internal/kube/apicheck/*.go"]
+          files: [*all, "!$test", "!**/internal/kube/{apicheck,limitrange}/*.go"]
           deny:
             - {pkg: k8s.io/apiextensions-apiserver, desc: *confined}
             - {pkg: k8s.io/apiserver, desc: *confined}
@@ -150,6 +150,7 @@ linters:
             - k8s.io/klog/v2
             - k8s.io/kubectl
             - k8s.io/kubernetes/pkg/
+            - k8s.io/kubernetes/plugin/pkg/admission/limitranger
             - k8s.io/pod-security-admission
             - oras.land/oras-go/v2
             - sigs.k8s.io/controller-runtime

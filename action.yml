@@ -12,19 +12,19 @@ inputs:
     description: A checkout of apl-core, for its charts.
     default: ""
   args:
-    description: Flags for both validate and diff, such as --fetch. They are split at white space; quotes have no meaning.
+    description: Flags for both validate and diff, such as --fetch for a chart from a new host. They are split at white space; quotes have no meaning.
     default: ""
   validate-args:
-    description: Arguments for validate only, such as --strict-keys.
+    description: Arguments for validate only, such as --skip-charts.
     default: ""
   validate-fail-on:
-    description: Which findings of validate fail the job. It takes error, warning or never. In a values repo, errors do by default. In any other, none do by default, and only those that the change adds count.
+    description: Which findings of validate fail the job. It takes error, warning or never, and is error by default. Outside a values repo, only those that the change adds count.
     default: ""
   diff-args:
     description: Arguments for diff only, such as the names of apps. Each pair of path and diff-args has its own comment.
     default: ""
   fail-on:
-    description: What fails the job in a pull request or a merge queue, such as data-loss,failed,not-compared. It goes to diff --fail-on. By default, no difference does.
+    description: What fails the job in a pull request or a merge queue. It goes to diff --fail-on, and is harm by default. With never, no difference does.
     default: ""
   validate:
     description: Set it to false to get only the preview.
@@ -98,6 +98,10 @@ runs:
         APL_ARGS: ${{ inputs.args }}
         APL_VALIDATE_ARGS: ${{ inputs.validate-args }}
         APL_VALIDATE_FAIL_ON: ${{ inputs.validate-fail-on }}
+        APL_BASE: ${{ github.event.pull_request.base.sha }}
+        APL_HEAD: ${{ github.event.pull_request.head.sha }}
+        APL_QUEUE_REF: ${{ github.event.merge_group.base_ref }}
+        APL_QUEUE_BASE: ${{ github.event.merge_group.base_sha }}
 
     # Outside a values repo, this step also validates the change, since it finds the base.
     - name: Preview the change

@@ -1,6 +1,6 @@
 # Merges the Markdown of validate, the first file, into that of a preview, the second. The comment then has one heading, the
 # risks, the new findings, the changes, and at its end the folded line with the old findings. A finding that the preview has
-# too is left out. The variable HINT of the environment follows the new findings.
+# too is left out.
 
 # rank returns how bad the sign of a heading is.
 function rank(heading) {
@@ -41,7 +41,6 @@ function print_findings(    i) {
 		if (!(first_line[i] in previewed)) printf "\n%s", finding[i]
 	}
 	if (findings == 0 && rank(validated) > 0 && rank(validated) <= rank(preview[1])) printf "\n%s\n", without_sign(validated)
-	if (ENVIRON["HINT"] != "") printf "\n%s\n", ENVIRON["HINT"]
 }
 
 FNR == 1 { file++ }
@@ -68,7 +67,7 @@ file == 2 {
 
 END {
 	print heading()
-	if (!marker) print_findings() # An older release has no marker, and neither has a preview that failed.
+	if (!marker) print_findings() # A preview that failed has no marker.
 	for (i = 2; i <= lines; i++) {
 		if (i == marker) print_findings()
 		else print preview[i]

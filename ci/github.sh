@@ -74,6 +74,10 @@ validate() {
 		echo 'The input path is no values repo of App Platform, so only the change of a pull request is validated, with its preview.'
 		return
 	fi
+	case $GITHUB_EVENT_NAME in
+	pull_request | merge_group) find_base 2>/dev/null || base='' ;; # The preview reports the cause.
+	*) take_head_as_base ;;
+	esac
 	code=0
 	validate_all github >"$tmp/out" 2>"$tmp/log" || code=$?
 	show "$tmp/log"
@@ -127,11 +131,12 @@ summarize() {
 	fi
 }
 
-# annotate_change validates the change, and sets $verdict to the exit code. A validation of everything has annotated it already.
+# annotate_change validates the change, sets $verdict to the exit code, and keeps the annotations for finish. A validation of
+# everything has annotated it already.
 annotate_change() {
 	validate_change "$APL_BRANCH" github >"$tmp/out" 2>"$tmp/validate-log" || verdict=$?
 	show "$tmp/validate-log"
-	validates_all || cat "$tmp/out"
+	validates_all || cp "$tmp/out" "$tmp/annotations"
 	keep_findings "$APL_BRANCH" "$verdict"
 	[ "$verdict" -le 1 ] || findings_block || annotate warning "validate could not check the change; the step's log has the cause"
 }
@@ -146,12 +151,7 @@ preview() {
 		compare "$APL_BRANCH" markdown >"$tmp/report" 2>>"$tmp/log" || code=$?
 	fi
 	show "$tmp/log"
-	if has_report "$code" "$tmp/report"; then
-		problem=''
-		level=warning
-		! grep -q '^### ℹ' "$tmp/report" || level=notice # That gap is the same for each change of its app.
-		[ "$code" -ne 2 ] || annotate $level "the change can affect apps that were not compared; $report_place lists them"
-	fi
+	! has_report "$code" "$tmp/report" || problem=''
 	file=$(mktemp "$RUNNER_TEMP/kubectl-apl-comment.XXXXXX")
 	comment_text "$tmp/report" "$problem" >"$file"
 	summarize "$file"
@@ -161,16 +161,20 @@ preview() {
 	create=true
 	! is_clean "$code" "$tmp/report" || create=false
 	printf 'file=%s\ncreate=%s\n' "$file" "$create" >>"$GITHUB_OUTPUT"
-	[ -z "$problem" ] || fail "$problem"
-	if blocks "$code"; then
-		annotate error "$(blocked_text "$tmp/report"); $report_place shows it"
-		exit "$code"
-	fi
+	[ -z "$problem" ] || finish 2 "$problem"
+	[ "$code" -eq 0 ] || finish 1 "$(blocked_text "$tmp/report"); $report_place shows it"
 	if [ "$verdict" -ne 0 ] && findings_block; then
-		[ "$verdict" -eq 1 ] || fail "validate could not check the change; the step's log has the cause"
-		annotate error "Blocked: validate finds a mistake in this change (validate-fail-on: $APL_VALIDATE_FAIL_ON); $report_place shows it"
-		exit 1
+		[ "$verdict" -eq 1 ] || finish 2 "validate could not check the change; the step's log has the cause"
+		finish 1 "Blocked: validate finds a mistake in this change (validate-fail-on: ${APL_VALIDATE_FAIL_ON:-error}); $report_place shows it"
 	fi
+	finish 0
+}
+
+# finish CODE [MESSAGE] ends the preview. GitHub shows only the first ten errors of a step, so the message comes before the findings.
+finish() {
+	[ "$1" -eq 0 ] || annotate error "$2"
+	[ ! -f "$tmp/annotations" ] || cat "$tmp/annotations"
+	exit "$1"
 }
 
 # denied ends the step after the host refused the token, which is expected for forks and Dependabot.

@@ -55,13 +55,12 @@ comment() {
 	[ -n "$account" ] || fail "GitLab did not name the token's account; run the job again"
 	hash=$(head -n 1 "$1" | cut -d ' ' -f 3)
 
-	id='' number=0 count=100
-	while [ -z "$id" ] && [ "$count" -eq 100 ]; do
-		number=$((number + 1))
-		api GET "$notes?sort=asc&per_page=100&page=$number" --retry 3
-		records >"$tmp/notes"
-		count=$(($(wc -l <"$tmp/notes")))
-		id=$(grep " $account $hash\$" "$tmp/notes" | head -n 1 | cut -d ' ' -f 1)
+	# GitLab drops the notes that the token may not see from each page, so a short page need not be the last.
+	id='' number=1
+	while [ -z "$id" ] && [ -n "$number" ]; do
+		api GET "$notes?sort=asc&per_page=100&page=$number" --retry 3 --dump-header "$tmp/headers"
+		id=$(records | grep " $account $hash\$" | head -n 1 | cut -d ' ' -f 1)
+		number=$(tr -d '\r' <"$tmp/headers" | awk -v page="$number" 'tolower($1) == "x-next-page:" && $2 ~ /^[0-9]+$/ && $2 > page { last = $2 } END { print last }')
 	done
 
 	if [ -n "$id" ]; then
@@ -90,16 +89,25 @@ report() {
 	"$@" text
 }
 
+# find_base ID sets $base to a commit whose files the clone has, or else $problem.
+find_base() {
+	problem='the target branch is not in this clone, and cannot be fetched; set the variable GIT_DEPTH to 0'
+	fetch_base "$1" || return
+	problem='this partial clone lacks files of the base, and cannot fetch them; clone without --filter'
+	fetch_files
+}
+
+case ${CI_MERGE_REQUEST_EVENT_TYPE:-} in
+'') take_head_as_base ;;
+detached) find_base "$CI_MERGE_REQUEST_DIFF_BASE_SHA" || base='' ;;
+*) find_base "$CI_MERGE_REQUEST_TARGET_BRANCH_SHA" || base='' ;; # merged results, or a merge train
+esac
+
 verdict=0
 if [ "$APL_VALIDATE" = true ] && validates_all; then
 	report validate_all || verdict=$?
 fi
-
-case ${CI_MERGE_REQUEST_EVENT_TYPE:-} in
-'') exit "$verdict" ;;
-detached) base=$CI_MERGE_REQUEST_DIFF_BASE_SHA ;;
-*) base=$CI_MERGE_REQUEST_TARGET_BRANCH_SHA ;; # merged results, or a merge train
-esac
+[ -n "${CI_MERGE_REQUEST_EVENT_TYPE:-}" ] || exit "$verdict"
 branch=${CI_MERGE_REQUEST_TARGET_BRANCH_NAME:-}
 
 # GitLab takes a million characters.
@@ -114,11 +122,13 @@ check_change() {
 		report validate_change "$branch" || found=$?
 	fi
 	[ -z "$token" ] || keep_findings "$branch" "$found"
-	! findings_block || verdict=$found
+	if findings_block && [ "$found" -gt "$verdict" ]; then
+		verdict=$found
+	fi
 }
 
-code=2 problem='the target branch is not in this clone, and cannot be fetched; set the variable GIT_DEPTH to 0'
-if fetch_base "$base" && problem='this partial clone lacks files of the base, and cannot fetch them; clone without --filter' && fetch_files; then
+code=2
+if [ -n "$base" ]; then
 	! validates_change || check_change
 	code=0 problem="diff could not compare the change; the job's log has the cause"
 	compare "$branch" html >"$tmp/page" || code=$?
@@ -143,7 +153,7 @@ elif ! is_clean "$code" "$tmp/page"; then
 fi
 
 [ -z "$problem" ] || fail "$problem"
-if blocks "$code"; then
+if [ "$code" -ne 0 ]; then
 	echo "error: $(blocked_text "$tmp/page"); the preview shows it" >&2
 	exit "$code"
 fi

@@ -25,15 +25,15 @@ spec:
       type: string
       default: ""
     args:
-      description: Flags for both validate and diff, such as --fetch. They are split at white space; quotes have no meaning.
+      description: Flags for both validate and diff, such as --fetch for a chart from a new host. They are split at white space; quotes have no meaning.
       type: string
       default: ""
     validate-args:
-      description: Arguments for validate only, such as --strict-keys.
+      description: Arguments for validate only, such as --skip-charts.
       type: string
       default: ""
     validate-fail-on:
-      description: Which findings of validate fail the job. It takes error, warning or never. In a values repo, errors do by default. In any other, none do by default, and only those that the change adds count.
+      description: Which findings of validate fail the job. It takes error, warning or never, and is error by default. Outside a values repo, only those that the change adds count.
       type: string
       default: ""
     diff-args:
@@ -41,7 +41,7 @@ spec:
       type: string
       default: ""
     fail-on:
-      description: What fails the job in a merge request, such as data-loss,failed,not-compared. It goes to diff --fail-on. By default, no difference does.
+      description: What fails the job in a merge request. It goes to diff --fail-on, and is harm by default. With never, no difference does.
       type: string
       default: ""
     validate:

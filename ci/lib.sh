@@ -6,6 +6,9 @@ trap 'rm -rf -- "$tmp"' EXIT
 trap 'exit 130' INT
 trap 'exit 143' TERM
 
+# base is the commit that a change is compared with, once it is found.
+base=''
+
 # A runner may leave out a variable that is empty.
 : "${APL_CHARTS:=}" "${APL_ARGS:=}" "${APL_VALIDATE_ARGS:=}" "${APL_VALIDATE_FAIL_ON:=}" "${APL_DIFF_ARGS:=}" "${APL_FAIL_ON:=}"
 
@@ -26,11 +29,12 @@ is_release() {
 }
 
 # apl COMMAND ARGS [FLAG...] runs kubectl-apl with the inputs of the job. ARGS is split at white space, and nothing in
-# it is expanded. The flags come last, so they win.
+# it is expanded. The flags come last, so they win. Charts are fetched from the hosts that the commit $base names.
 apl() (
 	name=$1 args=$2
 	shift 2
 	[ -z "$APL_CHARTS" ] || set -- "--charts=$APL_CHARTS" "$@"
+	[ -z "$base" ] || set -- "--fetch-hosts-of=$base" "$@"
 	set -f
 	# shellcheck disable=SC2086 # split on purpose
 	kubectl-apl "$name" $APL_ARGS $args "--repo=$APL_PATH" "$@"
@@ -60,6 +64,11 @@ fetch_base() {
 		fi
 		in_clone fetch --quiet --no-tags "--deepen=$commits" origin "$(in_clone rev-parse HEAD)" || break
 	done
+}
+
+# take_head_as_base is for a job without a pull request, whose commit is trusted.
+take_head_as_base() {
+	base=$(in_clone rev-parse --quiet --verify HEAD 2>/dev/null) || base=''
 }
 
 # fetch_files fetches the files of $base and HEAD that a partial clone lacks. diff itself fetches nothing.
@@ -95,26 +104,25 @@ name_base() {
 compare() (
 	name_base "$1"
 	set -- -o "$2"
+	case "$APL_ARGS $APL_DIFF_ARGS" in *--fail-on*) ;; *) APL_FAIL_ON=${APL_FAIL_ON:-harm} ;; esac
 	[ -z "$APL_FAIL_ON" ] || set -- "--fail-on=$APL_FAIL_ON" "$@"
-	# The input version can name a release that has no --merge-base.
-	if forks_at_base "$branch" && kubectl-apl diff --help | grep -q -e --merge-base; then
-		set -- "--base=$branch" --merge-base "$@"
-	elif [ "$(in_clone rev-parse --quiet --verify "$branch")" = "$base" ]; then
+	if forks_at_base "$branch"; then
 		set -- "--base=$branch" "$@"
+	elif [ "$(in_clone rev-parse --quiet --verify "$branch")" = "$base" ]; then # The clone lacks the history between the two.
+		set -- "--base=$branch" --merge-base=false "$@"
 	else
-		set -- "--base=$base" "$@"
+		set -- "--base=$base" --merge-base=false "$@"
 	fi
 	apl diff "$APL_DIFF_ARGS" "$@"
 )
 
-# has_report CODE FILE succeeds if diff wrote a whole report. It also does so with exit code 2, when it found no
-# difference but could not compare every app.
+# has_report CODE FILE succeeds if diff wrote a whole report.
 has_report() {
-	[ "$1" -le 2 ] && [ -s "$2" ]
+	[ "$1" -le 1 ] && [ -s "$2" ]
 }
 
-# is_clean CODE FILE succeeds if diff found no difference and left nothing out, and nothing warns. The code does not tell
-# of a warning, which the heading of the Markdown marks, nor of anything with --fail-on.
+# is_clean CODE FILE succeeds if diff found no difference and left nothing out, and nothing warns. The code tells only
+# whether the change is blocked.
 is_clean() {
 	[ "$1" -eq 0 ] && ! grep -qs -e 'Passes --fail-on' -e '^### ⚠' -e '^### ❌' "$2" "$tmp/findings"
 }
@@ -153,7 +161,7 @@ validates_change() {
 
 # findings_block succeeds if the findings of a change can fail the job.
 findings_block() {
-	[ "${APL_VALIDATE_FAIL_ON:-never}" != never ]
+	[ "$APL_VALIDATE_FAIL_ON" != never ]
 }
 
 # validate_change BRANCH FORMAT prints the findings of the change since $base. It exits 1 if the change adds an error,
@@ -162,7 +170,7 @@ validate_change() (
 	name_base "$1"
 	forks_at_base "$branch" || branch=$base
 	threshold=error
-	! findings_block || threshold=$APL_VALIDATE_FAIL_ON
+	! findings_block || threshold=${APL_VALIDATE_FAIL_ON:-error}
 	apl validate "$APL_VALIDATE_ARGS" "--changed-since=$branch" --only-new "--fail-on=$threshold" -o "$2"
 )
 
@@ -174,9 +182,6 @@ keep_findings() {
 	if [ "$2" -le 1 ]; then
 		export KUBECTL_APL_COMMENT_LIMIT=$((limit / 4 > least ? limit / 4 : least))
 		validate_change "$1" markdown >"$tmp/findings" 2>/dev/null || true
-		if [ "$2" -eq 1 ] && ! findings_block && ! validates_all; then
-			findings_hint='These findings do not fail the job. To block a merge, set the input validate-fail-on.'
-		fi
 	else
 		mark=⚠️
 		! findings_block || mark=❌
@@ -194,14 +199,7 @@ with_findings() {
 	}
 	cat >"$tmp/previewed"
 	# shellcheck disable=SC2154 # the caller sets root
-	HINT=${findings_hint:-} awk -f "$root/ci/comment.awk" "$tmp/findings" "$tmp/previewed"
-}
-
-# blocks CODE succeeds if diff's exit code fails the job. Without --fail-on, a difference is only shown.
-blocks() {
-	[ "$1" -ne 0 ] || return
-	case "$APL_ARGS $APL_DIFF_ARGS" in *--fail-on*) return 0 ;; esac
-	[ -n "$APL_FAIL_ON" ]
+	awk -f "$root/ci/comment.awk" "$tmp/findings" "$tmp/previewed"
 }
 
 # blocked_text REPORT prints why the job fails, from the sentence in which the report names the conditions that the change meets.
@@ -210,8 +208,10 @@ blocked_text() {
 	case ",$met," in
 	*,data-loss,*) effect='loses data' ;;
 	*,refused,* | *,immutable,*) effect='fails a sync' ;; # A refused object meets failed too.
-	*,failed,*) effect='breaks the rendering of an app' ;;
+	*,failed,* | *,newly-failed,*) effect='breaks the rendering of an app' ;;
 	*,broken-reference,*) effect='breaks a reference' ;;
+	*,pod-security,* | *,limit-range,*) effect='has pods that are not admitted' ;;
+	*,unavailable,*) effect='needs a chart or a repo that cannot be had; for one from a new host, give the input args --fetch' ;;
 	*,not-compared,*) effect='can affect apps that were not compared' ;;
 	*) effect='has a risk' ;;
 	esac

@@ -39,6 +39,10 @@ func TestReleasedFlags(t *testing.T) {
 			t.Fatal(err)
 		}
 		for line := range strings.SplitSeq(strings.TrimSpace(string(released)), "\n") {
+			hasNewDefault := strings.HasPrefix(line, "kubectl apl diff --merge-base ") // CHANGELOG.md has the step.
+			if hasNewDefault {
+				line = strings.Replace(line, `default="false"`, `default="true"`, 1)
+			}
 			if !have[line] {
 				t.Errorf("gone or changed since %s: %s", file, line)
 			}

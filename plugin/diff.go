@@ -37,7 +37,7 @@ func NewCmdDiff(streams Streams, env Env, connection *connection) *cobra.Command
 shows the objects that a change affects, in any Argo CD repository and without
 a cluster. Exits 1 if there are differences.`,
 		Example: `  # What merging this branch would do
-  kubectl apl diff --base main --merge-base --repo values --charts apl-core
+  kubectl apl diff --base main --repo values --charts apl-core
 
   # The objects of one app, as the API server would store them
   kubectl apl diff docs/wiki --repo values --charts apl-core \
@@ -52,6 +52,8 @@ a cluster. Exits 1 if there are differences.`,
 	o.charts.add(f, true)
 	f.Lookup("fetch").Usage = "with --base, fetch charts and repos that are not found locally"
 	delete(f.Lookup("fetch").Annotations, rare) // With --base, it is not the default.
+	o.charts.addHostsOf(f)
+	f.Lookup(hostsOfFlag).Usage = "with --base, " + f.Lookup(hostsOfFlag).Usage
 	f.readsRepo()
 	f.output(append(printer.DiffFormats(), "wide", "markdown", "html")...)
 	return o.cmd
@@ -67,7 +69,7 @@ func (o *diffOptions) run(ctx context.Context, names []string) error {
 		return fmt.Errorf("-o %s needs --base", o.format)
 	}
 	if err := cmp.Or(o.onlyWith("manifests", "server-side"), o.excludes("manifests", "filename"),
-		o.onlyWith("base", "merge-base", "fail-on", "helmfile", "repo-map", buildOptionsFlag, argoVersionFlag, "schema-dir", "kube-version", "api-versions")); err != nil {
+		o.onlyWith("base", "merge-base", "fail-on", hostsOfFlag, "helmfile", "repo-map", buildOptionsFlag, argoVersionFlag, "schema-dir", "kube-version", "api-versions")); err != nil {
 		return err
 	}
 	tree, err := openTree(o.repo.dir)

@@ -34,8 +34,9 @@ type baseFlags struct {
 const buildOptionsFlag = "build-options"
 
 func (b *baseFlags) add(f flags) {
-	f.StringVar(&b.revision, "base", "", "compare the work tree with this git revision, without a cluster")
-	f.BoolVar(&b.mergeBase, "merge-base", false, "with --base, compare with the common ancestor; the same as REV...")
+	f.StringVar(&b.revision, "base", "", "show what a merge into this git revision would do, without a cluster")
+	f.BoolVar(&b.mergeBase, "merge-base", true, "with --base, compare with the common ancestor; false takes the revision itself")
+	f.mark(rare, "merge-base")
 	f.StringSliceVar(&b.failOn, "fail-on", nil, "with --base, exit 1 only for these: "+strings.Join(result.FailOnValues(), ", "))
 	f.complete("fail-on", cobra.FixedCompletions(result.FailOnValues(), cobra.ShellCompDirectiveNoFileComp))
 	f.StringArrayVar(&b.repos, "repo-map", nil, "with --base, read a repo from a clone, as URL=DIR; repeatable")
@@ -59,6 +60,9 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 	if err != nil {
 		return err
 	}
+	if err := o.charts.applyHostsOf(ctx); err != nil {
+		return err
+	}
 	o.streams.busy(ctx, "previewing")
 	p, err := o.openPreview(ctx, source.Open)
 	if err != nil {
@@ -79,6 +83,7 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 		result.Notes = append(result.Notes, age)
 	}
 	result.Hide(o.hiddenInBase(p.repo))
+	result.AcceptLosses(o.newlyAcceptedLosses(p.repo), p.request.Detector)
 	return o.finishPreview(result, p.repo.Root, failOn)
 }
 
@@ -145,7 +150,7 @@ func (o *diffOptions) openSides(ctx context.Context, open opener) (*source.Repo,
 	}
 	options := source.Options{
 		Dir: cmp.Or(o.repo.dir, "."), Base: o.base.revision, MergeBase: o.base.mergeBase, Map: map[string]string{},
-		Charts: charts, Cache: o.charts.cacheDir(), Fetch: o.charts.fetch,
+		Charts: charts, Cache: o.charts.cacheDir(), Fetch: o.charts.fetch, Hosts: o.charts.hosts,
 	}
 	for _, entry := range o.base.repos {
 		url, dir, _ := strings.Cut(entry, "=")

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 )
@@ -21,6 +22,7 @@ func (o *diffOptions) finishPreview(previewed *result.Report, root string, failO
 	r.Subject = fmt.Sprintf("%s: the work tree against %s (%.12s)", filepath.Base(root), o.base.revision, previewed.Base)
 	if failOn != nil {
 		found := failOn.Found(previewed)
+		r.Add(view.AcceptedLosses(previewed, slices.Contains(found, string(syncrisk.DataLoss))))
 		return o.finish(r, previewed, len(found) > 0, outcome{text: failOnOutcome(previewed, failOn, found)})
 	}
 	err := o.finish(r, previewed, false, outcome{})

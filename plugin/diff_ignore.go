@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitmatch"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -50,6 +51,20 @@ func (o *diffOptions) hiddenInBase(repo *source.Repo) (hidden []config.HiddenCha
 		}
 	}
 	return hidden
+}
+
+// newlyAcceptedLosses returns the entries of preview.dataLoss that the change adds. So a reviewer sees each, and an old one accepts nothing.
+func (o *diffOptions) newlyAcceptedLosses(repo *source.Repo) (added []config.AcceptedLoss) {
+	for _, folder := range foldersDownTo(repo.Root, cmp.Or(o.repo.dir, ".")) {
+		before, errBefore := readConfigOf(repo.Base, folder+layout.ConfigFile)
+		after, errAfter := readConfigOf(repo.Work, folder+layout.ConfigFile)
+		if errBefore != nil || errAfter != nil { // Both have been reported.
+			continue
+		}
+		isNew := func(entry config.AcceptedLoss) bool { return !slices.Contains(before.PreviewDataLoss, entry) }
+		added = append(added, group.Where(after.PreviewDataLoss, isNew)...)
+	}
+	return added
 }
 
 // recordingInBase returns the recording that the nearest .apl.yaml of the base names. It is read from the base too, so

@@ -2,11 +2,14 @@ package plugin
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
@@ -18,6 +21,9 @@ type chartFlags struct {
 	dir, cache       string
 	fetch, offline   bool
 	fetchesByDefault bool
+	// hostsOf is --fetch-hosts-of, and hosts its result. That is nil unless it limits the fetching.
+	hostsOf string
+	hosts   source.Hosts
 }
 
 // add adds the chart flags. The fetches argument tells whether the command fetches charts by default.
@@ -46,13 +52,36 @@ func (c *chartFlags) addNetwork(f flags, fetches bool) {
 	}
 }
 
+const hostsOfFlag = "fetch-hosts-of"
+
+func (c *chartFlags) addHostsOf(f flags) {
+	f.StringVar(&c.hostsOf, hostsOfFlag, "", "like --fetch, but only from the hosts that this git revision names")
+	f.mark(rare, hostsOfFlag)
+}
+
+// applyHostsOf turns fetching on for --fetch-hosts-of. The CI jobs always pass that flag, so each other flag about fetching wins over it.
+func (c *chartFlags) applyHostsOf(ctx context.Context) (err error) {
+	if c.hostsOf == "" || slices.ContainsFunc([]string{"fetch", "offline", "skip-charts"}, c.command.has) {
+		return nil
+	}
+	c.hosts, err = source.HostsOf(ctx, cmp.Or(c.command.repo.dir, "."), c.hostsOf)
+	if err != nil {
+		return fmt.Errorf("--%s: %w", hostsOfFlag, err)
+	}
+	c.fetch = true
+	return nil
+}
+
 func (c *chartFlags) addCache(f flags) {
 	f.dir(&c.cache, "charts-cache", "folder for fetched charts (default: in the user's cache folder)")
 	f.mark(rare, "charts-cache")
 	f.addHelm()
 }
 
-func (c *chartFlags) store() (*chart.Store, error) {
+func (c *chartFlags) store() (*chart.Store, error) { return c.storeWith() }
+
+// storeWith returns the store that the flags describe. Some further options win over them.
+func (c *chartFlags) storeWith(more ...chart.Option) (*chart.Store, error) {
 	options := []chart.Option{chart.WithGit(gitrepo.NewRemotes())}
 	if c.dir != "" {
 		if err := repotree.CheckFolder("charts", c.dir); err != nil {
@@ -65,7 +94,10 @@ func (c *chartFlags) store() (*chart.Store, error) {
 	if c.offline || !fetches {
 		options = append(options, chart.WithOffline())
 	}
-	return chart.NewStore(options...), nil
+	if c.hosts != nil {
+		options = append(options, chart.WithHosts(c.hosts.Has))
+	}
+	return chart.NewStore(append(options, more...)...), nil
 }
 
 // cacheDir returns the folder for fetched charts: --charts-cache, or else a folder in the user's cache. It returns ""

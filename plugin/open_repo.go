@@ -249,8 +249,6 @@ func (o *repoOptions) openIndex(ctx context.Context, tree *repotree.Tree, p purp
 	if o.argoRoot == "" {
 		opened.request.MayDeclare = isNotOfPlatform
 	}
-	o.helm = opened.request.Helm
-	o.isHelmAssumed = opened.request.IsHelmAssumed
 	opened.request.FetchFor = slices.Concat(p.names, p.fetchFor)
 	if len(o.argo.apps) > 0 {
 		opened.request.FetchFor = o.argo.apps
@@ -260,7 +258,13 @@ func (o *repoOptions) openIndex(ctx context.Context, tree *repotree.Tree, p purp
 	if head := p.clone(); head != nil {
 		in.Committed = head.HeadFile
 	}
-	return argoapps.Open(ctx, in)
+	index, err := argoapps.Open(ctx, in)
+	if err != nil {
+		return nil, err
+	}
+	o.helm = index.Request.Helm
+	o.isHelmAssumed = index.Request.IsHelmAssumed
+	return index, nil
 }
 
 // rootFlags returns the typed flags with which the next command finds the same apps. In a values repo, they mean something else.

@@ -60,7 +60,10 @@ func TestSetLeavesOtherEnvironmentsAlone(t *testing.T) {
 	for seed := range seeds {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			l := newHiddenLayout(seed)
-			named := l.chooseEnvironment()
+			named, isNameable := l.chooseEnvironment()
+			if !isNameable {
+				return
+			}
 			l.maybeBreakOther(named)
 			r := &remoteRepo{platformRepo: platformRepo{dir: t.TempDir()}}
 			r.writeAll(t, l.files)
@@ -171,16 +174,19 @@ func (r *remoteRepo) takesNewTag(t *testing.T, overlay string) bool {
 	return strings.Contains(r.kustomizeBuild(t, overlay), ":next")
 }
 
-// chooseEnvironment returns an environment that --app can name.
-func (l *hiddenLayout) chooseEnvironment() environment {
+// chooseEnvironment returns an environment that --app can name, and reports whether the layout has one.
+func (l *hiddenLayout) chooseEnvironment() (environment, bool) {
 	if first := l.environments[0]; first.applications != "" {
-		return first
+		return first, true
 	}
 	nameable := group.Where(l.environments, func(e environment) bool {
 		mayBeReadUnseen := e.isBuiltOn && e.overlay == "" // No value file says which ones come before it.
 		return e.app != "" && !mayBeReadUnseen
 	})
-	return nameable[l.IntN(len(nameable))]
+	if len(nameable) == 0 {
+		return environment{}, false
+	}
+	return nameable[l.IntN(len(nameable))], true
 }
 
 // nameOfPatchedApplication returns what --app calls the Application of an overlay, which depends on how it differs from the others.

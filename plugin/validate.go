@@ -19,6 +19,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/severity"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/environments"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
@@ -37,6 +38,7 @@ type validateOptions struct {
 	options                           check.Options
 	charts                            chartFlags
 	skipCharts, skipRender            bool
+	chartsOptional                    bool
 	staged, onlyNew                   bool
 	schemaDir, releases, changedSince string
 	failOn                            finding.FailOn
@@ -75,6 +77,8 @@ It works in any Argo CD repository.`,
 		ValidArgsFunction: cobra.FixedCompletions(nil, cobra.ShellCompDirectiveDefault),
 	})
 	f.BoolVar(&o.skipCharts, "skip-charts", false, "skip the checks that need charts")
+	f.BoolVar(&o.chartsOptional, "charts-optional", false, "only warn of a chart that is not on this machine")
+	f.mark(rare, "charts-optional")
 	f.BoolVar(&o.skipRender, "skip-render", false, "do not render the charts")
 	f.StringVar(&o.changedSince, "changed-since", "", "check only what changed since the merge base with this revision")
 	f.BoolVar(&o.staged, "staged", false, "check what git commit would commit, not the work tree")
@@ -83,6 +87,7 @@ It works in any Argo CD repository.`,
 	f.BoolVar(&o.options.StrictKeys, "strict-keys", false, "warn about custom keys that the chart does not use")
 	choice(f, &o.failOn, "fail-on", finding.FailOnError, "when to exit 1", finding.FailOns()...)
 	o.charts.add(f, false)
+	o.charts.addHostsOf(f)
 	f.schemaDir(&o.schemaDir)
 	f.releases(&o.releases)
 	f.environments(&o.inputs)
@@ -104,6 +109,9 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 	}
 	if o.onlyNew && !o.staged && o.changedSince == "" {
 		return errors.New("--only-new needs a change; add --changed-since or --staged")
+	}
+	if err := o.charts.applyHostsOf(ctx); err != nil {
+		return err
 	}
 	o.streams.busy(ctx, "validating")
 	tuneGCForSmallHeap(o.env)
@@ -156,6 +164,9 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 	if err != nil {
 		return err
 	}
+	if o.chartsOptional {
+		result.Findings = severity.ByRule{check.RuleChart: finding.Warning}.Apply(result.Findings)
+	}
 	read := func(name string) ([]byte, error) {
 		if o.texts != nil {
 			if text, ok := o.texts(name); ok {
@@ -174,6 +185,9 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 
 // printResult prints the findings in the chosen format. read returns the files that people see excerpts of.
 func (o *validateOptions) printResult(result *check.Result, rules []finding.Rule, read func(string) ([]byte, error)) error {
+	if isAboutChange := o.staged || o.changedSince != ""; !isAboutChange && len(result.Checked)+len(result.Findings) == 0 {
+		return errors.New("found nothing to check; run the command in the clone of a values repo or of another Argo CD repository, or name that with --repo")
+	}
 	about := finding.Run{Version: o.env.Version, Rules: rules, Checked: result.Checked, FailOn: o.failOn}
 	old := finding.NewReport(about, o.lowerOld())
 	added := finding.NewReport(about, result.Findings)
@@ -247,7 +261,12 @@ func (o *validateOptions) input(t *repotree.Tree) (in check.Input, err error) {
 		return in, nil
 	}
 	store, err := o.charts.store()
+	if err != nil {
+		return in, err
+	}
 	in.Charts = &move.ChartCache{Store: store, Helm: o.helm}
+	store, err = o.charts.storeWith(chart.WithFolder(o.configDir()), chart.WithFolderAt(nil))
+	in.OwnCharts = &move.ChartCache{Store: store, Helm: o.helm}
 	return in, err
 }
 
@@ -281,9 +300,13 @@ func (o *validateOptions) selection(ctx context.Context, t *repotree.Tree, names
 			return nil, fmt.Errorf("--changed-since: %s: %w", t.Dir, cmp.Or(err, errors.New("not the root of a git repository")))
 		}
 		watched := slices.AppendSeq([]string{"env", layout.ConfigFile}, maps.Values(t.Links))
-		changed, err = repo.ChangedSince(ctx, o.changedSince, watched...)
+		chartFolders := o.chartFolders(ctx, t)
+		changed, err = repo.ChangedSince(ctx, o.changedSince, append(watched, chartFolders...)...)
 		if err != nil {
 			return nil, fmt.Errorf("--changed-since %s: %w", o.changedSince, err)
+		}
+		if slices.ContainsFunc(changed, func(file string) bool { return isInAny(chartFolders, file) }) {
+			return paths, nil // Any app can have that chart, also as a dependency.
 		}
 	}
 	if len(paths) > 0 && slices.Contains(changed, layout.ConfigFile) {

@@ -15,6 +15,8 @@ import (
 	"helm.sh/helm/v3/pkg/chart/loader"
 	"helm.sh/helm/v3/pkg/chartutil"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmsdk"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -126,7 +128,9 @@ func (p *probe) wrong(t *testing.T, leaves []origin.Leaf) (out []origin.Leaf) {
 		if gone[l.Origin.File] == nil {
 			gone[l.Origin.File] = map[int][]string{}
 		}
-		gone[l.Origin.File][l.Origin.Line] = append(gone[l.Origin.File][l.Origin.Line], at[len(at)-1].Key)
+		if keys, key := gone[l.Origin.File][l.Origin.Line], at[len(at)-1].Key; !slices.Contains(keys, key) { // A global decides several leaves.
+			gone[l.Origin.File][l.Origin.Line] = append(keys, key)
+		}
 	}
 	tree := p.helm(t, gone)
 	for _, l := range leaves {
@@ -176,7 +180,7 @@ func (p *probe) helm(t *testing.T, gone map[string]map[int][]string) map[string]
 	if err := chartutil.ProcessDependenciesWithMerge(loaded, user); err != nil {
 		t.Fatal(err)
 	}
-	out, err := chartutil.CoalesceValues(loaded, user)
+	out, err := helmsdk.For(helmversion.V3).Coalesce(loaded, user)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -152,7 +152,7 @@ func valuesMistakes() map[string]valuesMistake {
 		"a dropped field":        {values: "resources:\n  request:\n    cpu: 1\n", set: "resources.request.cpu=1", want: "exit 0, warning resources.request at request:"},
 		"a misspelt key":         {values: "replica: 2\n", set: "replica=2", want: "exit 0, warning replica at replica: 2"},
 		"a misspelt inner key":   {values: "image:\n  tags: a\n", set: "image.tags=a", want: "exit 0, warning image.tags at tags: a"},
-		"a key twice":            {values: "replicas: 2\nreplicas: 3\n", want: "exit 0, warning at replicas: 3"},
+		"a key twice":            {values: "replicas: 2\nreplicas: 3\n", want: "exit 1, error at replicas: 3"},
 		"a password": {
 			values: "  password: warm-kettle-19\n", set: "db.password=warm-kettle-19",
 			want: "exit 1, error db.password at password: warm-kettle-19", wantElsewhere: "exit 0, warning db.password at password: warm-kettle-19",

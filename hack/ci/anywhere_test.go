@@ -4,10 +4,13 @@ package ci
 
 import (
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
 )
 
 const (
@@ -105,6 +108,10 @@ func TestActionInAPlainRepository(t *testing.T) {
 		"a push":              {change: "secret", event: "push", inputs: files{"validate-fail-on": "error"}},
 		"an old warning":      {change: "sound", inputs: files{"validate-fail-on": "warning"}, heading: "### ✅ Changes"},
 		"a misspelt severity": {change: "sound", inputs: files{"validate-fail-on": "errors"}, fails: true, commands: []string{"::error " + own + "the input validate-fail-on"}},
+		"the way back for a finding": {
+			change: "secret", inputs: files{"validate-fail-on": "never"}, commands: []string{"::error file=shop/login.yaml"}, heading: "### ❌ Error in",
+		},
+		"the way back for a risk": {change: "claim", inputs: files{"fail-on": "never"}, heading: "### ❌ May delete"},
 		"validate-args checks everything": {
 			change: "sound", inputs: files{"validate-args": "--skip-charts"}, fails: true, commands: []string{"::error file=shop/service.yaml"}, heading: "### ✅ Changes",
 		},
@@ -112,10 +119,11 @@ func TestActionInAPlainRepository(t *testing.T) {
 			change: "sound", inputs: files{"validate-args": "--skip-charts", "validate-fail-on": "error"}, heading: "### ✅ Changes",
 		},
 		"a flag that only diff has": {
-			change: "sound", inputs: files{"args": "--merge-base"}, commands: []string{"::warning " + own + "validate could not"}, heading: "### ⚠️ validate could not check the change",
+			change: "sound", inputs: files{"args": "--merge-base", "validate-fail-on": "never"},
+			commands: []string{"::warning " + own + "validate could not"}, heading: "### ⚠️ validate could not check the change",
 		},
 		"the same, if findings block": {
-			change: "sound", inputs: files{"args": "--merge-base", "validate-fail-on": "error"}, fails: true,
+			change: "sound", inputs: files{"args": "--merge-base"}, fails: true,
 			commands: []string{"::error " + own + "validate could not"}, heading: "### ❌ validate could not check the change",
 		},
 	} {
@@ -132,6 +140,49 @@ func TestActionInAPlainRepository(t *testing.T) {
 			contains(t, r.summary, c.heading)
 		})
 	}
+}
+
+// The entry that the blocked job prints lets the same pull request pass, and no later one.
+func TestActionAcceptsALossThatIsMeant(t *testing.T) {
+	t.Parallel()
+	m := newMachine(t)
+	removal := plainChanges()["claim"].change
+	pr, flag := m.proposePlain(removal)
+	run := func(pr pullRequest, passes bool) string {
+		return newJob(m, startAPI(t), pr, files{"args": flag}).ends(passes).summary
+	}
+	contains(t, run(pr, false), "dataLoss")
+
+	accepting := files{".apl.yaml": snippet(t, "preview:")}
+	maps.Copy(accepting, removal)
+	contains(t, run(m.propose(pr.repo, accepting), true), "with its data", "The orders have moved")
+
+	m.git(pr.repo, "checkout", "--quiet", "main")
+	m.commit(pr.repo, files{".apl.yaml": accepting[".apl.yaml"]})
+	run(m.propose(pr.repo, removal), false)
+}
+
+func TestActionFetchesFromTheHostsOfTheBase(t *testing.T) {
+	t.Parallel()
+	m := newMachine(t)
+	app := func(name string, server *gitserver.Server) files {
+		server.Commit(t, "Add "+name, files{name + "/all.yaml": "{apiVersion: v1, kind: ConfigMap, metadata: {name: " + name + "}}\n"})
+		return files{name + ".yaml": strings.ReplaceAll(fmt.Sprintf(plainApplication, server.URL), "shop", name)}
+	}
+	known, other := gitserver.Start(t, gitserver.Options{}), gitserver.Start(t, gitserver.Options{})
+	pr, flag := m.proposePlain(nil)
+	m.git(pr.repo, "checkout", "--quiet", "main")
+	m.commit(pr.repo, app("mail", known))
+	run := func(change files, args string, passes bool) result {
+		return newJob(m, startAPI(t), m.propose(pr.repo, change), files{"args": flag + args}).ends(passes)
+	}
+	contains(t, run(app("blog", known), "", true).summary, "ConfigMap blog/blog")
+
+	fromNewHost := app("wiki", other)
+	r := run(fromNewHost, "", false)
+	contains(t, r.log, "give the input args --fetch")
+	lacks(t, r.summary, "ConfigMap wiki/wiki")
+	contains(t, run(fromNewHost, " --fetch", true).summary, "ConfigMap wiki/wiki")
 }
 
 // The scripts and kubectl-apl take the same folders for a values repo.

@@ -15,20 +15,18 @@ func TestActionNamesTheTargetBranch(t *testing.T) {
 	outer := newMachine(t)
 	values, _ := outer.platform()
 	pr := outer.propose(values, files{custom: "config:\n  motto: one\n"})
-	const named = "--base=origin/main --merge-base -o"
+	const named = "--base=origin/main --fail-on=harm -o"
 	for name, c := range map[string]struct {
 		commit string
 		depth  int
 		git    []string // a command to run in the clone
-		help   string   // what the release prints for --help, unless it is empty
 		want   string
 	}{
 		"the merge":                     {commit: pr.merge, depth: 2, want: named},
 		"the merge, without its parent": {commit: pr.merge, depth: 1, want: named},
 		"an old state of the target":    {commit: pr.merge, want: named},
 		"the branch, behind its target": {commit: pr.head, git: []string{"update-ref", "refs/remotes/origin/main", pr.base}, want: named},
-		"a tag that hides the target":   {commit: pr.merge, depth: 2, git: []string{"tag", "origin/main"}, want: "--base=" + pr.base + " -o"},
-		"a release without the flag":    {commit: pr.merge, depth: 2, help: "--base", want: "--base=origin/main -o"},
+		"a tag that hides the target":   {commit: pr.merge, depth: 2, git: []string{"tag", "origin/main"}, want: "--base=" + pr.base + " --merge-base=false"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			j := newJob(newMachine(t), startAPI(t), pr, files{"args": "--fetch", "validate": "false"})
@@ -38,11 +36,7 @@ func TestActionNamesTheTargetBranch(t *testing.T) {
 				j.git(j.workspace, c.git...)
 			}
 			arguments := filepath.Join(t.TempDir(), "arguments")
-			program := []string{"#!/bin/sh", `echo "$@" >'` + arguments + `'`}
-			if c.help != "" {
-				program = append(program, `[ "$2" != --help ] || exec echo `+c.help)
-			}
-			program = append(program, `exec '`+must(exec.LookPath("kubectl-apl"))+`' "$@"`)
+			program := []string{"#!/bin/sh", `echo "$@" >'` + arguments + `'`, `exec '` + must(exec.LookPath("kubectl-apl")) + `' "$@"`}
 			j.source = source(t, pack(strings.Join(program, "\n")))
 
 			refs := j.git(j.workspace, "for-each-ref")

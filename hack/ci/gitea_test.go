@@ -84,7 +84,7 @@ func (r giteaRepo) ownComments(number int) []comment {
 }
 
 // TestFindingsOnGitea makes pull requests in a plain Argo CD repository that has an error. The manual's workflow fails for those
-// that add one or delete data, the workflow of 4d0978c7 for those that add one, and that of 4f911430 for none.
+// that add one or delete data. Each input that is never takes back its part.
 func TestFindingsOnGitea(t *testing.T) {
 	t.Parallel()
 	r := newGiteaRepo(t, plainRepository)
@@ -98,12 +98,12 @@ func TestFindingsOnGitea(t *testing.T) {
 			blocked = []string{"::error title=kubectl-apl::Blocked"}
 		}
 		ended := j.ends(!c.isBlocked())
-		ended.annotates(t, slices.Concat(annotations, blocked)...)
+		ended.annotates(t, slices.Concat(blocked, annotations)...)
 		lacks(t, ended.log, secret)
 
-		j.inputs = files{"args": "--fetch", "validate-fail-on": "error"}
+		j.inputs = files{"fail-on": "never"}
 		j.ends(c.rule == "")
-		j.inputs = fetch
+		j.inputs = files{"fail-on": "never", "validate-fail-on": "never"}
 		j.ends(true).annotates(t, annotations...)
 		own := r.ownComments(j.number)
 		if len(own) != 1 {

@@ -141,7 +141,7 @@ func TestActionKeepsTextAsText(t *testing.T) {
 	j := newJob(m, api, m.propose(values, files{
 		folder + "/configmap/c.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: c}\n",
 		custom:                       fmt.Sprintf("config:\n  motto: %q\n", "a\n```\n::error::planted\n"+text),
-	}), fetch)
+	}), files{"fail-on": "never"})
 	r := j.ends(true)
 	const warning = "::warning file=env/manifests/namespaces/a%0A%3A%3Aerror%3A%3Aplanted"
 	r.annotates(t, warning, warning)
@@ -193,7 +193,7 @@ func TestActionCases(t *testing.T) {
 		}, summary: "1 changed"},
 		"fail-on blocks a merge queue": {prepare: func(j *job) {
 			j.event = "merge_group"
-			j.inputs = files{"validate": "false", "fail-on": "not-compared"}
+			j.inputs = files{"args": "--offline", "validate": "false", "fail-on": "not-compared"}
 		}, fails: true, commands: []string{"::error " + own + "Blocked: this change can affect apps that were not compared (fail-on: not-compared)"}, summary: "1 not compared"},
 		"a short rate limit": {prepare: func(j *job) { j.api.limited, j.api.retryAfter = 2, "0" }, summary: "1 changed", comment: "1 changed"},
 		"a rate limit that lasts": {prepare: func(j *job) { j.api.limited, j.api.retryAfter = 3, "0" },
@@ -208,19 +208,19 @@ func TestActionCases(t *testing.T) {
 		"a wrong checksum stops everything": {prepare: func(j *job) {
 			j.inputs["repository"] = serve(j.t, files{archive: "other", "checksums.txt": realRelease()["checksums.txt"]})
 		}, fails: true},
-		"apps that were not compared": {prepare: func(j *job) {
-			j.inputs = files{"validate-args": "--skip-charts"}
-		},
-			commands: []string{"::warning " + own + "the change can affect apps"}, summary: "1 not compared", comment: "1 not compared"},
+		"a chart that cannot be had": {prepare: func(j *job) { j.inputs = files{"args": "--offline", "validate": "false"} },
+			fails: true, commands: []string{"::error " + own + "Blocked: this change needs a chart"}, summary: "1 not compared", comment: "1 not compared"},
 		"diff fails": {prepare: func(j *job) { j.inputs["diff-args"] = "no-such-app" },
 			fails: true, commands: []string{"::error " + own + "diff could not"}, summary: "No preview", comment: "No preview"},
 		"fail-on lets a change pass": {prepare: func(j *job) { j.inputs["fail-on"] = "data-loss, failed" },
 			summary: "1 changed", comment: "Passes --fail-on data-loss,failed."},
 		"fail-on has no difference to judge": {prepare: func(j *job) { j.inputs["fail-on"], j.inputs["diff-args"] = "data-loss", "docs/wiki" },
 			summary: "1 unchanged"},
-		"fail-on blocks": {prepare: func(j *job) { j.inputs = files{"validate": "false", "fail-on": "not-compared"} },
+		"fail-on blocks": {prepare: func(j *job) { j.inputs = files{"args": "--offline", "validate": "false", "fail-on": "not-compared"} },
 			fails: true, commands: []string{"::error " + own + "Blocked: this change can affect apps that were not compared (fail-on: not-compared)"}, summary: "1 not compared", comment: "Fails --fail-on"},
-		"the flag in diff-args blocks too": {prepare: func(j *job) { j.inputs = files{"validate": "false", "diff-args": "--fail-on=not-compared"} },
+		"the flag in diff-args blocks too": {prepare: func(j *job) {
+			j.inputs = files{"args": "--offline", "validate": "false", "diff-args": "--fail-on=not-compared"}
+		},
 			fails: true, commands: []string{"::error " + own + "Blocked: this change can affect apps that were not compared (fail-on: not-compared)"}, summary: "1 not compared", comment: "Fails --fail-on"},
 		"a typo in fail-on": {prepare: func(j *job) { j.inputs["fail-on"] = "dataloss" },
 			fails: true, commands: []string{"::error " + own + "diff could not"}, summary: "No preview", comment: "No preview"},

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -14,6 +15,9 @@ import (
 )
 
 const commentToken = "token-of-the-project"
+
+// internalNote is the body of a note that the token may not see. GitLab takes such notes out of a page after it has cut that.
+const internalNote = "Internal"
 
 type account struct {
 	ID   int    `json:"id"`
@@ -43,7 +47,7 @@ func (a *notesAPI) add(author account, body string) {
 func startNotesAPI(t *testing.T) *notesAPI {
 	a := &notesAPI{}
 	mux := http.NewServeMux()
-	handle := func(pattern string, answer func(r *http.Request) any) {
+	handle := func(pattern string, answer func(http.Header, *http.Request) any) {
 		mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
 			a.Lock()
 			defer a.Unlock()
@@ -51,21 +55,25 @@ func startNotesAPI(t *testing.T) *notesAPI {
 				w.WriteHeader(http.StatusUnauthorized)
 				return
 			}
-			_ = json.NewEncoder(w).Encode(answer(r)) // Like GitLab, it writes < as \u003c.
+			_ = json.NewEncoder(w).Encode(answer(w.Header(), r)) // Like GitLab, it writes < as \u003c.
 		})
 	}
 	const notes = "/api/v4/projects/3/merge_requests/7/notes"
-	handle("GET /api/v4/user", func(*http.Request) any { return projectBot })
-	handle("GET "+notes, func(r *http.Request) any {
+	handle("GET /api/v4/user", func(http.Header, *http.Request) any { return projectBot })
+	handle("GET "+notes, func(header http.Header, r *http.Request) any {
 		size := min(must(strconv.Atoi(r.FormValue("per_page"))), 100)
 		page := must(strconv.Atoi(r.FormValue("page")))
-		return append([]note{}, a.notes[min((page-1)*size, len(a.notes)):min(page*size, len(a.notes))]...)
+		if page*size < len(a.notes) {
+			header.Set("X-Next-Page", strconv.Itoa(page+1))
+		}
+		onPage := append([]note{}, a.notes[min((page-1)*size, len(a.notes)):min(page*size, len(a.notes))]...)
+		return slices.DeleteFunc(onPage, func(n note) bool { return n.Body == internalNote })
 	})
-	handle("POST "+notes, func(r *http.Request) any {
+	handle("POST "+notes, func(_ http.Header, r *http.Request) any {
 		a.add(projectBot, r.FormValue("body"))
 		return a.notes[len(a.notes)-1]
 	})
-	handle("PUT "+notes+"/{id}", func(r *http.Request) any {
+	handle("PUT "+notes+"/{id}", func(_ http.Header, r *http.Request) any {
 		edited := &a.notes[must(strconv.Atoi(r.PathValue("id")))-a.notes[0].ID]
 		edited.Body = r.FormValue("body")
 		return edited
@@ -116,9 +124,10 @@ func TestGitLabComment(t *testing.T) {
 	own := last(1)
 	contains(t, own, "1 changed", "a&b=c+d", "Passes --fail-on data-loss")
 
-	// Before it come a full page, a person's copy, and a quote by another job.
+	// Before it come a page that looks short, a person's copy, and a quote by another job.
 	api.notes = nil
-	for range 100 {
+	api.add(account{ID: 4}, internalNote)
+	for range 99 {
 		api.add(account{ID: 4}, `Text with }, "id": 1 and \`)
 	}
 	api.add(account{ID: 141}, own)
@@ -140,7 +149,7 @@ func TestGitLabComment(t *testing.T) {
 	// No line of a comment may be a quick action.
 	application := "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: /close, namespace: argocd}\n" +
 		"spec: {project: default, destination: {name: in-cluster}, source: {repoURL: 'https://git.example.test/x', path: x, plugin: {}}}\n"
-	push(files{"close.yaml": application}, 0)
+	push(files{"close.yaml": application}, 1)
 	if body := api.notes[102].Body; !strings.Contains(body, "/close") || regexp.MustCompile(`(?m)^/`).MatchString(body) {
 		t.Errorf("want the name, but not at the start of a line:\n%s", body)
 	}
@@ -148,7 +157,7 @@ func TestGitLabComment(t *testing.T) {
 	contains(t, push(motto("one"), 2, "KUBECTL_APL_GITLAB_TOKEN=wrong"), "answered GET with status 401")
 }
 
-// The manual's include fails only for a change that adds an error or deletes data, and that of 4f911430 for none.
+// The manual's include fails only for a change that adds an error or deletes data, and with never for none.
 func TestGitLabInAPlainRepository(t *testing.T) {
 	t.Parallel()
 	tool := t.TempDir()
@@ -161,7 +170,7 @@ func TestGitLabInAPlainRepository(t *testing.T) {
 			m = m.with("APL_REF="+version, "APL_PATH=.", "APL_ARGS="+flag, "KUBECTL_APL_GITLAB_TOKEN="+commentToken, "CI_API_V4_URL="+api.url,
 				"CI_MERGE_REQUEST_PROJECT_ID=3", "CI_MERGE_REQUEST_IID=7", "CI_MERGE_REQUEST_EVENT_TYPE=detached",
 				"CI_MERGE_REQUEST_DIFF_BASE_SHA="+pr.start, "CI_MERGE_REQUEST_TARGET_BRANCH_NAME=main")
-			m.exits(0, dir, "sh", tool+"/ci/gitlab.sh")
+			m.with("APL_VALIDATE_FAIL_ON=never", "APL_FAIL_ON=never").exits(0, dir, "sh", tool+"/ci/gitlab.sh")
 
 			code, junit := 0, `failures="0"`
 			if c.rule != "" {

@@ -59,10 +59,8 @@ func TestPreCommit(t *testing.T) {
 	contains(t, refused("pre-commit", "run", "--all-files"), "secret-named-key")
 	m.commit(values, nil)
 
-	// With the manual's args, values are checked against the charts.
-	const args = "args: [--charts, ../apl-core]"
-	contains(t, read(root, "docs/guide/ci.md"), args)
-	write(t, values, files{".pre-commit-config.yaml": config + "        " + args + "\n", ".apl.yaml": "", custom: "replicaCount: many\n"})
+	// Values are checked against the charts that this machine has.
+	write(t, values, files{".apl.yaml": "inputs:\n  charts: ../apl-core\n", custom: "replicaCount: many\n"})
 	m.git(values, "add", "--all")
 	contains(t, refused("git", "commit", "--message=Typo"), "values-schema")
 	m.commit(values, files{custom: "replicaCount: 3\n"})

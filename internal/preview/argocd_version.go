@@ -2,19 +2,62 @@ package preview
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 )
+
+// deployedArgoCD returns the version of the Argo CD that the known apps of the base deploy. It returns "" if the version is known
+// already, if they deploy none, and if they deploy several minor versions. App Platform's own chart is in no values repo.
+func (r Request) deployedArgoCD(base *graph.Forest) string {
+	if r.argoCD.IsKnown() || r.IsPlatform {
+		return ""
+	}
+	var versions []string
+	for _, n := range graph.WithOwned(slices.Concat(base.Roots, base.Given)...) {
+		for _, in := range n.Inputs {
+			if version := in.DeployedArgoCD(); version != "" && !n.Guessed {
+				versions = append(versions, version)
+			}
+		}
+	}
+	if len(versions) == 0 {
+		return ""
+	}
+	first := slices.Min(versions)
+	if slices.ContainsFunc(versions, func(other string) bool { return !argoversion.MustParse(first).IsSameMinor(other) }) {
+		return ""
+	}
+	return first
+}
+
+// WithArgoCD returns the request for a version of Argo CD, with its Helm unless that is set. An empty version changes nothing.
+func (r Request) WithArgoCD(version string) Request {
+	if version == "" {
+		return r
+	}
+	r.Cluster.ArgoCD = version
+	r.argoCD = r.Cluster.ArgoVersion()
+	if r.IsHelmAssumed && r.argoCD.IsKnown() {
+		r.Helm, r.IsHelmAssumed = helmversion.Of(r.argoCD), false
+	}
+	return r
+}
 
 // withAssumedVersion returns the report for the reference version of Argo CD. If that has used a feature which the oldest
 // version lacks, it compares again, and states the version as an assumption of each app whose entry differs.
 func withAssumedVersion(compare func(argoversion.Version) (*result.Report, error)) (*result.Report, error) {
 	assumed := argoversion.Assumed()
 	report, err := compare(assumed)
-	if err != nil || !assumed.Mattered() {
-		return report, err
+	if err != nil {
+		return nil, err
+	}
+	if isShownByGit := report.ArgoCD != assumed.String(); isShownByGit || !assumed.Mattered() {
+		return report, nil
 	}
 	older, err := compare(argoversion.MustParse(argoversion.Oldest))
 	if err != nil { // Such as a named app that only the reference generates.

@@ -44,6 +44,7 @@ func (c *description) checkChartCopies() {
 func staleCopies(n *graph.Node) (found []finding.Finding) {
 	for _, in := range n.AllInputs() {
 		for _, entry := range in.Charts {
+			found = append(found, staleCopyOfEntry(n, entry)...)
 			if (rendered.Chart{ChartInput: entry, Of: n, In: in}).DefaultsFile() == "" {
 				continue
 			}
@@ -56,6 +57,26 @@ func staleCopies(n *graph.Node) (found []finding.Finding) {
 		}
 	}
 	return found
+}
+
+// staleCopyOfEntry returns a finding if an entry of helmCharts names another version than its chart in this repo has.
+func staleCopyOfEntry(n *graph.Node, entry *render.ChartInput) []finding.Finding {
+	constraint, err := semver.NewConstraint(entry.Version)
+	if err != nil || entry.Copy == "" || entry.Version == "" {
+		return nil
+	}
+	metadata, _ := values.DecodeObject("", n.Side.Tree.Peek(path.Join(entry.Copy, render.ChartFile))) // Helm reports an invalid file.
+	held := fmt.Sprint(metadata["version"])
+	if version, err := semver.NewVersion(held); err != nil || constraint.Check(version) {
+		return nil
+	}
+	f := finding.Finding{Rule: ruleDependencies, Severity: finding.Warning, File: entry.Kustomization}
+	f.Message = phrase.Printable(fmt.Sprintf("%s %s is not deployed: helmCharts asks for it, but %s holds %s", path.Base(entry.Copy), entry.Version, entry.Copy, held))
+	f.Next = "replace the copy, or remove it and give the entry a repo"
+	if doc, err := values.Parse(f.File, n.Side.Tree.Peek(f.File)); err == nil {
+		f.Line, _ = doc.Position(tree.Path("helmCharts").Index(entry.Entry).Key("version"))
+	}
+	return []finding.Finding{f}
 }
 
 // staleCopiesIn compares the subcharts of the chart in a folder with its dependencies. A lock file counts only if those all match.

@@ -34,3 +34,17 @@ func TestChartCopies(t *testing.T) {
 		"the copy catches up":         {base: files{file: wrapper("version: 1.2.0")}, file: "web/charts/db/Chart.yaml", edits: raise},
 	})
 }
+
+func TestCopyOfAChartInHelmCharts(t *testing.T) {
+	const file = "web/kustomization.yaml"
+	common := previewtest.Join(previewtest.Chart("web/charts/db", "{}\n", previewtest.ConfigMap("db", "1")), files{
+		"apps.yaml": previewtest.App("web", "path: web"), file: "helmCharts:\n- name: db\n  version: 1.0.0\n",
+	})
+	runEditCases(t, common, map[string]editCase{
+		"a new version": {
+			file: file, edits: []string{"1.0.0", "1.2.0"},
+			want: []string{"warning web web/kustomization.yaml:3 db 1.2.0 is not deployed: helmCharts asks for it, but web/charts/db holds 1.0.0"},
+		},
+		"a range that the copy is in": {file: file, edits: []string{"1.0.0", "1.x"}},
+	})
+}

@@ -118,6 +118,7 @@ func (c *description) describe(ctx context.Context, assumptions []result.Assumpt
 	c.explain(ctx)
 	c.Overrides = c.countOverrides()
 	c.noteEncryptedChanges()
+	c.doubtIdleValues()
 	c.stateAssumptions()
 	c.describeDeclaration()
 	c.describeRelations(synced)
@@ -198,10 +199,12 @@ func (c *description) explain(ctx context.Context) {
 		}
 	case after != nil:
 		c.leaveOut(after, result.NotCompared)
+		c.IsUnavailable = c.Cause == result.CauseUnavailable
 	case graph.IsSkipped(before):
 		c.leaveOut(before, result.NotCompared)
 	case before != nil:
 		c.leaveOut(fmt.Errorf("it fails in the base: %w", before), result.Changed)
+		c.IsRepaired = c.Pair.After != nil
 	}
 	if c.Result == result.Removed && before != nil {
 		c.Risks = effect.UnknownLoss(ctx, c.Comparison)

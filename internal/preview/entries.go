@@ -67,6 +67,7 @@ func unrendered(p *graph.Pair, changed *changeset.Changes, detector *secret.Dete
 		entry := entryOf(p)
 		entry.Result = result.NotCompared
 		entry.Cause = result.CauseUnavailable
+		entry.IsUnavailable = true
 		entry.Reason = fmt.Sprintf("%s matches no remote, but the app's files changed here; pass --repo-map %[1]s=. if it is this repo", argocd.RedactURL(url))
 		return entry, true
 	}

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"path"
 	"slices"
+	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
@@ -20,6 +21,7 @@ func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[s
 	const advice = "no known Application reads it; if one that is not in git does, pass that with -f, or else add the path to preview.ignore in .apl.yaml"
 	l := apps.NewLedger(pairs)
 	omitted := map[graph.Omission]bool{}
+	onOtherBranch := sync.OnceValue(func() changeset.Paths { return apps.NamedForOtherBranches(pairs, l) })
 	for _, name := range apps.Changes.Paths {
 		switch omission, isOmitted := omissionOf(apps, l, name); {
 		case apps.Work.Tree.Escapes(name) && !apps.Base.Tree.Escapes(name):
@@ -27,7 +29,7 @@ func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[s
 		case failedGuesses[name] != nil:
 			entries = append(entries, unowned(name, fmt.Sprintf("%s (%v)", advice, failedGuesses[name])))
 		case !apps.IsUnowned(name, l):
-		case l.OnOtherBranch.Covers(name):
+		case onOtherBranch().Covers(name):
 			entries = append(entries, unowned(name, "only apps that follow another branch are known to read it"))
 		case isOmitted && omitted[omission]:
 		case isOmitted:

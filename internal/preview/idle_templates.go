@@ -1,6 +1,7 @@
 package preview
 
 import (
+	"errors"
 	"fmt"
 	"path"
 	"slices"
@@ -9,7 +10,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/appset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
@@ -67,5 +70,15 @@ func (c *description) noteIdleTemplates(files []string) {
 	}
 	for _, file := range files {
 		c.Findings = append(c.Findings, finding.Finding{Rule: ruleIdleTemplate, Severity: finding.Info, App: c.Name, File: file, Message: cause, Next: next})
+	}
+}
+
+// doubtIdleValues keeps an app from counting as having the same objects if its values change, and its chart gets a parameter that
+// git does not show. With the real parameter, the changed values may have an effect.
+func (c *description) doubtIdleValues() {
+	hasMadeUpValue := func(r *rendered.Release) bool { return appset.UnknownPart.MatchString(phrase.JSON(r.Values)) }
+	if c.Result == result.Same && len(c.Values) > 0 && slices.ContainsFunc(c.After.Releases, hasMadeUpValue) {
+		c.leaveOut(errors.New("the changed values have no effect with made-up parameters of its generator; pass a real Application with -f"), result.NotCompared)
+		c.Cause = result.CauseGenerator
 	}
 }

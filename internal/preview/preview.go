@@ -89,8 +89,8 @@ type Request struct {
 	mayCheckAssumed bool
 	// followsProjects is true if isNew needs the names of the changed projects.
 	followsProjects bool
-	// described is called with the map, all pairs, their descriptions and their CRDs. It is nil in a preview of a change.
-	described func(*assume.Map, []*graph.Pair, []*description, dryrun.Definitions)
+	// described is called with the request as it has run, the map, all pairs, their descriptions and their CRDs. It is nil in a preview of a change.
+	described func(Request, *assume.Map, []*graph.Pair, []*description, dryrun.Definitions)
 	argoCD    argoversion.Version // the version of one comparison
 }
 
@@ -138,6 +138,9 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	// 3. Find the roots, and all that they own.
 	empty := graph.New(repo, changed, request.loader(repo, workers), request.optionsWith(operated))
 	apps, base, work := request.findForests(ctx, empty, request.isComparedUnnamed)
+	if version := request.deployedArgoCD(base); version != "" {
+		return compareSides(ctx, repo, changed, operated, workers, request.WithArgoCD(version))
+	}
 
 	// 4. Pair the two trees, and add the other apps of the map that read the changed files.
 	// 5. List the changed files that are still unread.
@@ -160,10 +163,19 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 
 	// 7. Work out what each sync refuses, deletes and risks.
 	judge := request.judge(repo.Work.Tree, effect.NewDefinitions(apps, pairs, compared), comparisons)
+	var helms map[int]helmversion.Major
+	if apps.Loader.MayUseHelm4 {
+		helms = keepWorseHelm(ctx, judge, comparisons)
+	}
 	effects := effect.Predict(ctx, judge, comparisons, answers)
+	for i, major := range helms {
+		assumptions[i] = append(assumptions[i], assumeHelm(major, effects[i]))
+	}
 
 	// 8. Find what the change breaks between objects and apps, and add the unchanged apps that are affected.
-	problems := relations.Find(ctx, relations.Change{Apps: apps, Pairs: pairs, Compared: comparisons, Effects: effects, Judge: judge})
+	problems := relations.Find(ctx, relations.Change{
+		Apps: apps, Pairs: pairs, Compared: comparisons, Effects: effects, Judge: judge, IsValidation: request.isNew != nil,
+	})
 	hit, others := splitHit(others, problems)
 	for _, p := range hit {
 		comparisons = append(comparisons, rendered.Compare(ctx, p))
@@ -203,7 +215,7 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 		reportOverridden(ctx, pairs, descriptions)
 	}
 	if request.described != nil {
-		request.described(found, pairs, descriptions, judge.Definitions)
+		request.described(request, found, pairs, descriptions, judge.Definitions)
 	}
 	report := request.startReport(found, others)
 	report.Apps = append(report.Apps, entries(descriptions)...)

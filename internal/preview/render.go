@@ -21,6 +21,8 @@ type Apps struct {
 	Pairs   []*graph.Pair
 	Map     *assume.Map
 	Workers *runner.Tools
+	// ArgoCD is the version that the apps were loaded for, or "". Pass it to Request.WithArgoCD, since git may have shown it.
+	ArgoCD string
 }
 
 // FindApps finds the apps of the work tree as Run does. The caller must call Close.
@@ -33,6 +35,11 @@ func FindApps(ctx context.Context, repo *source.Repo, request Request) (*Apps, e
 	found := &Apps{Workers: runner.New(request.Worker)}
 	empty := graph.New(repo, changeset.New(repo), request.loader(repo, found.Workers), request.options())
 	apps, base, work := request.findForests(ctx, empty, func(*graph.Pair) bool { return false })
+	if version := request.deployedArgoCD(base); version != "" {
+		found.Close()
+		return FindApps(ctx, repo, request.WithArgoCD(version))
+	}
+	found.ArgoCD = request.Cluster.ArgoCD
 	found.Map = assume.NewMap(ctx, apps, base, work)
 	found.Pairs = found.Map.Deployed()
 	if request.LongNames {

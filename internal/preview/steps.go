@@ -185,12 +185,21 @@ func (r Request) judge(work *source.Tree, definitions dryrun.Definitions, compar
 func renderAll(ctx context.Context, pairs []*graph.Pair, assumed []assume.APIs, progress concurrent.Progress) ([]*rendered.Comparison, [][]result.Assumption) {
 	comparisons := make([]*rendered.Comparison, len(pairs))
 	assumptions := make([][]result.Assumption, len(pairs))
+	needed := make([][]string, len(pairs))
 	_ = concurrent.EachReporting(ctx, progress, "rendering apps", pairs, func(i int, p *graph.Pair) {
 		c := rendered.Compare(ctx, p)
 		comparisons[i] = c
-		assumptions[i] = assumed[i].Decisive(ctx, c)
+		assumptions[i], needed[i] = assumed[i].Decisive(ctx, c)
 		c.Parsed.Clear()
 	})
+	var again []int
+	for i, versions := range needed {
+		if versions != nil {
+			assumed[i].Give(versions)
+			again = append(again, i)
+		}
+	}
+	_ = concurrent.Each(ctx, again, func(_, i int) { comparisons[i] = rendered.Compare(ctx, pairs[i]) })
 	return comparisons, assumptions
 }
 

@@ -3,6 +3,7 @@ package preview
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"slices"
 	"strings"
 
@@ -98,11 +99,12 @@ func Validate(ctx context.Context, repo *source.Repo, request Request, selection
 	}
 	v := &Validation{Apps: &Apps{Workers: runner.New(request.Worker)}}
 	described := map[string]*description{}
-	request.described = func(found *assume.Map, pairs []*graph.Pair, descriptions []*description, definitions dryrun.Definitions) {
+	request.described = func(run Request, found *assume.Map, pairs []*graph.Pair, descriptions []*description, definitions dryrun.Definitions) {
 		if v.Map != nil { // A second comparison is for an older Argo CD.
 			return
 		}
 		v.Map = found
+		v.ArgoCD = run.Cluster.ArgoCD
 		v.Pairs = pairs
 		v.Definitions = definitions
 		for _, c := range descriptions {
@@ -251,6 +253,9 @@ func (c *description) findingsWithSubjects(ctx context.Context, a result.App) (f
 	manifests := &manifestFinder{node: c.After.Node}
 	add := func(subject Subject, findings ...finding.Finding) {
 		for _, f := range findings {
+			if len(subject.Field) > 0 {
+				f.Identity = sha256.Sum256([]byte(dryrun.Identity(subject.Object, subject.Field)))
+			}
 			found = append(found, manifests.place(ctx, Finding{Finding: f, Subject: subject}))
 		}
 	}
@@ -301,7 +306,7 @@ func findingsOf(subject string, r syncrisk.Risk) []finding.Finding {
 		if r.FailsSync() || r.Condition == result.IfDeployed {
 			f.Severity = finding.Error
 		}
-	case syncrisk.BrokenReference, syncrisk.PodSecurity, syncrisk.BreakingCRD:
+	case syncrisk.BrokenReference, syncrisk.PodSecurity, syncrisk.LimitRange, syncrisk.BreakingCRD:
 	default:
 		return nil
 	}

@@ -15,6 +15,8 @@ type ChartInput struct {
 	// chart among the generators, it lies past the end of that list.
 	Kustomization string
 	Entry         int
+	// Copy is the folder in which this repo has the chart of an entry, or "". Kustomize renders that, whatever Version the entry names.
+	Copy, Version string
 	// ValuesInline is that field of the entry. Unlike Layers, it is known even if a value file does not parse.
 	ValuesInline map[string]any
 	// Slots holds the value files and the inline values, lowest precedence first.

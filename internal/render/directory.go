@@ -37,6 +37,8 @@ type directory struct {
 	files     []File           // in the order in which Argo CD takes them
 	program   *jsonnet.Program // nil if none of them is Jsonnet
 	evaluator JsonnetEvaluator
+	// version is that of Argo CD, which decides on that of Jsonnet.
+	version argoversion.Version
 }
 
 // loadDirectory reads the manifests of a folder.
@@ -50,7 +52,7 @@ func (s *loading) loadDirectory() {
 	}
 	s.fail(s.refuseLink())
 	takes := options.filter()
-	d := &directory{evaluator: s.loader.Jsonnet}
+	d := &directory{evaluator: s.loader.Jsonnet, version: s.loader.ArgoCD}
 	s.fail(fs.WalkDir(s.checkout.Files, s.checkout.Dir, func(name string, entry fs.DirEntry, err error) error {
 		switch {
 		case err != nil:

@@ -28,16 +28,22 @@ type helmChoice struct {
 
 	trial sync.Once
 	helm4 atomic.Pointer[Release] // nil unless the trial has chosen Helm 4
+	// forced is nil unless Source.UseHelm has chosen a version.
+	forced func() (*Release, error)
 }
 
 func (s *loading) newHelmChoice(files Chart, load func(helmversion.Major) (*Release, error)) *helmChoice {
 	c := &helmChoice{source: s, files: files, load: load}
 	c.withDefault = sync.OnceValues(c.loadDefault)
+	s.choices = append(s.choices, c)
 	return c
 }
 
 // release returns the chart with its values.
 func (c *helmChoice) release() (*Release, error) {
+	if c.forced != nil {
+		return c.forced()
+	}
 	release, err := c.withDefault()
 	if helm4 := c.helm4.Load(); helm4 != nil {
 		return helm4, nil
@@ -65,7 +71,7 @@ func (c *helmChoice) render(ctx context.Context, options Options) ([]chart.Docum
 		return nil, err
 	}
 	documents, err := release.documents(ctx, options)
-	mayRetry := c.source.loader.MayUseHelm4 && !release.Chart.Helm().Is4()
+	mayRetry := c.source.loader.MayUseHelm4 && !release.Chart.Helm().Is4() && c.forced == nil
 	if !mayRetry || !errors.Is(err, chart.ErrRender) {
 		return documents, err
 	}
@@ -99,7 +105,7 @@ func (c *helmChoice) tryHelm4(helm3 *Release) {
 		}
 	}
 	if errHelm3 != nil {
-		c.source.warnOfHelm4("chart " + helm4.Chart.Title() + " needs Helm 4, and is rendered with it")
+		c.source.warnOfHelm4("chart " + helm4.Chart.Title() + " needs Helm 4")
 	}
 	c.helm4.Store(helm4)
 }

@@ -4,10 +4,13 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"maps"
+	"regexp"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/jsonnet"
 )
 
@@ -16,6 +19,9 @@ import (
 type JsonnetEvaluator interface {
 	Evaluate(ctx context.Context, program *jsonnet.Program) ([]string, error)
 }
+
+// topLevelFunction matches the start of a program that is a function, as jsonnetfmt writes it.
+var topLevelFunction = regexp.MustCompile(`(?m)^function\s*\(`)
 
 // loadJsonnet reads all that the Jsonnet files of a folder can import. It evaluates nothing.
 func (s *loading) loadJsonnet(main []string) *jsonnet.Program {
@@ -38,11 +44,15 @@ func (s *loading) loadJsonnet(main []string) *jsonnet.Program {
 	}
 	s.Declares = max(s.Declares, found.likelihood())
 	s.ExternalVariables = program.ExternalVariables()
+	s.TakesArguments = slices.ContainsFunc(main, func(name string) bool { return topLevelFunction.Match(program.Texts[name]) })
 	if s.loader.Jsonnet == nil {
 		s.fail(Unsupported("Jsonnet is not supported"))
 	}
 	return program
 }
+
+// newerJsonnet matches what go-jsonnet 0.22 adds to the language: std.isNull, and numbers such as 1_000.
+var newerJsonnet = regexp.MustCompile(`std\.isNull\b|[\s(\[,:]\d+_\d`)
 
 // evaluate returns the output of each Jsonnet file, by its name.
 func (d *directory) evaluate(ctx context.Context) (map[string][]byte, error) {
@@ -52,6 +62,9 @@ func (d *directory) evaluate(ctx context.Context) (map[string][]byte, error) {
 	texts, err := d.evaluator.Evaluate(ctx, d.program)
 	if errors.Is(err, jsonnet.ErrOutside) || errors.Is(err, errors.ErrUnsupported) {
 		return nil, Unsupported("%s", err)
+	}
+	if err != nil && d.version.MayHave(argoversion.NewerJsonnet) && slices.ContainsFunc(slices.Collect(maps.Values(d.program.Texts)), newerJsonnet.Match) {
+		return nil, Unsupported("it may need go-jsonnet 0.22, which is not built in, and comes with %s: %s", argoversion.NewerJsonnet.Versions(), err)
 	}
 	if err != nil {
 		return nil, err

@@ -50,7 +50,9 @@ func (k *kustomizeSource) firstMistake(message string) *values.Error {
 		if len(invalid) > 0 {
 			return invalid[0]
 		}
-		causes = append(causes, duplicates...)
+		for _, duplicate := range duplicates {
+			causes = append(causes, duplicate.Error)
+		}
 	}
 	if len(causes) == 0 || !mayBeDuplicate { // A patch can have a key twice.
 		return nil

@@ -35,8 +35,8 @@ type inflatedChart struct {
 	valueFiles []File
 	// kustomization is the file that has the entry.
 	kustomization string
-	// folder is as in a ChartInput.
-	folder string
+	// folder and copy are as in a ChartInput.
+	folder, copy string
 }
 
 // followCharts replaces the charts of a kustomization with a first component that has their output. So their objects
@@ -120,6 +120,9 @@ func (w *kustomizeWalk) loadChart(ctx context.Context, k *kustomization, entry t
 	c := &inflatedChart{HelmChart: entry, source: w.loading, rendering: w.chartRendering(entry), kustomization: k.file.Name}
 	if entry.Repo == "" && !k.repo.isRemote { // The folder of a chart with a repo is a cache.
 		c.folder = path.Join(k.dir, dir)
+	}
+	if !isPulled && !k.repo.isRemote {
+		c.copy = path.Join(k.dir, dir)
 	}
 	found := wordsOf([]byte(phrase.JSON(entry.ValuesInline)))
 	for i, name := range slices.Concat([]string{cmp.Or(entry.ValuesFile, path.Join(dir, DefaultsFile))}, entry.AdditionalValuesFiles) {

@@ -29,7 +29,7 @@ func (c *inflatedChart) input(s *Source, index int) *ChartInput {
 	layers := func() ([]Layer, error) { return c.layers(c.source.loader.Helm) }
 	return &ChartInput{
 		ReleaseName: cmp.Or(c.ReleaseName, path.Base(c.Name)), Namespace: cmp.Or(c.Namespace, c.inherited, c.rendering.Namespace),
-		Folder: c.folder, Kustomization: c.kustomization, Entry: index, ValuesInline: c.ValuesInline,
+		Folder: c.folder, Kustomization: c.kustomization, Entry: index, ValuesInline: c.ValuesInline, Copy: c.copy, Version: c.Version,
 		Slots: c.slots(), Layers: layers, Release: sync.OnceValues(withLayers),
 	}
 }

@@ -121,6 +121,8 @@ type Source struct {
 	Manifests []File
 	// HasJsonnet is true if those folders also have Jsonnet files, whose objects are not among the Manifests.
 	HasJsonnet bool
+	// TakesArguments is true if one of those files is a function.
+	TakesArguments bool
 	// ExternalVariables holds the names that those files pass to std.extVar as literals, sorted.
 	ExternalVariables []string
 	// Parts holds the resources and patches that a kustomization takes from the repo of the source.
@@ -143,6 +145,8 @@ type Source struct {
 
 	renderer renderer
 	warnings *versionWarnings
+	// choices has an item for each chart of the source that is available.
+	choices []*helmChoice
 	// valueParsers holds a function for each chart of the source, which parses the values that need no file of that chart.
 	valueParsers []func() error
 }

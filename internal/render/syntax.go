@@ -7,7 +7,6 @@ import (
 	"iter"
 	"path"
 	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
@@ -91,9 +90,15 @@ func (p parsedText) inFile(line int) int {
 	return strings.Count(before, "\n") + line
 }
 
+// Duplicate is a key that stands twice in a map. LosesValue is that of values.Warning.
+type Duplicate struct {
+	*values.Error
+	LosesValue bool
+}
+
 // Mistakes returns the syntax error of each document of a file that has one, and the keys that stand twice in the others or in
 // the inline patches of a kustomization. None quotes a value.
-func (f File) Mistakes() (invalid, duplicates []*values.Error) {
+func (f File) Mistakes() (invalid []*values.Error, duplicates []Duplicate) {
 	invalid, duplicates = f.mistakesOfDocuments()
 	if !IsKustomization(path.Base(f.Name)) {
 		return invalid, duplicates
@@ -110,21 +115,21 @@ func (f File) Mistakes() (invalid, duplicates []*values.Error) {
 }
 
 // mistakes returns the mistakes of the text at the lines of the named file.
-func (p parsedText) mistakes() (invalid, duplicates []*values.Error) {
+func (p parsedText) mistakes() (invalid []*values.Error, duplicates []Duplicate) {
 	invalid, duplicates = p.mistakesOfDocuments()
 	if p.around == nil {
 		return invalid, duplicates
 	}
-	for _, mistake := range slices.Concat(invalid, duplicates) {
+	for _, mistake := range invalid {
 		mistake.Line, mistake.Column = p.inFile(mistake.Line), 0
 	}
 	for _, duplicate := range duplicates { // Its message has the lines of the inline text.
-		duplicate.Message = "duplicate key"
+		duplicate.Line, duplicate.Column, duplicate.Message = p.inFile(duplicate.Line), 0, "duplicate key"
 	}
 	return invalid, duplicates
 }
 
-func (f File) mistakesOfDocuments() (invalid, duplicates []*values.Error) {
+func (f File) mistakesOfDocuments() (invalid []*values.Error, duplicates []Duplicate) {
 	for doc := range f.Documents() {
 		if _, isClean := values.Skim(f.Name, doc.Text); isClean {
 			continue
@@ -146,7 +151,7 @@ func (f File) mistakesOfDocuments() (invalid, duplicates []*values.Error) {
 			first, _ = doc.InFile(first, 0)
 			line, column := doc.InFile(warning.Line, warning.Column)
 			message := fmt.Sprintf("duplicate key on lines %d and %d", first, line)
-			duplicates = append(duplicates, &values.Error{Name: f.Name, Line: line, Column: column, Message: message})
+			duplicates = append(duplicates, Duplicate{&values.Error{Name: f.Name, Line: line, Column: column, Message: message}, warning.LosesValue})
 		}
 	}
 	return invalid, duplicates

@@ -89,7 +89,7 @@ func chartPrinting(expression string, more files) app {
 }
 
 func TestVersionsOfArgoCD(t *testing.T) {
-	const needsHelm4 = "[chart web needs Helm 4, and is rendered with it; that works only in Argo CD 3.5 or later]"
+	const needsHelm4 = "[chart web needs Helm 4; that works only in Argo CD 3.5 or later]"
 	const external = `values.schema.json refers to "https://schemas.example.test/v.json", which Helm refuses in Argo CD 3.6.5 or later`
 	const usedRef = `{"properties": {"v": {"$ref": "https://schemas.example.test/v.json"}}}`
 	with := func(a app, source string) app {

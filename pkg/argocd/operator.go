@@ -94,3 +94,10 @@ func (a *Application) ValuesSource() (repoURL, revision string, ok bool) {
 	}
 	return "", "", false
 }
+
+// HasOwnChart reports whether the chart comes from the values repo itself, at the revision of the value files.
+func (a *Application) HasOwnChart() bool {
+	repoURL, revision, hasValues := a.ValuesSource()
+	source, err := a.ChartSource()
+	return hasValues && err == nil && SameRepo(source.RepoURL, repoURL) && SameRevision(source.TargetRevision, revision)
+}

@@ -31,6 +31,7 @@ type Chart struct {
 	major   helmversion.Major
 	missing error  // the error from fetching dependencies that are not in charts/
 	caveat  string // why Argo CD cannot fetch them
+	note    string
 
 	other struct { // the same chart for the other Helm major version
 		sync.Once
@@ -56,6 +57,19 @@ func (c *Chart) Name() string { return c.chart.Name() + "-" + c.chart.Metadata.V
 
 // Version returns the chart's version.
 func (c *Chart) Version() string { return c.chart.Metadata.Version }
+
+// AppVersionOf returns the appVersion of the chart or subchart with a name, or "".
+func (c *Chart) AppVersionOf(name string) (version string) {
+	eachChart(c.chart, func(part *chart.Chart) {
+		if part.Name() == name {
+			version = part.AppVersion()
+		}
+	})
+	return version
+}
+
+// Note returns the Note of the Located that the chart was loaded from.
+func (c *Chart) Note() string { return c.note }
 
 // Folder is a local checkout, such as apl-core, that an Application's source.path is relative to. The zero Folder has
 // no charts.

@@ -14,6 +14,8 @@ import (
 	"helm.sh/helm/v3/pkg/chart/loader"
 	"helm.sh/helm/v3/pkg/chartutil"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmsdk"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
@@ -200,7 +202,7 @@ func helm(dir string, user map[string]any) (map[string]any, error) {
 	if err := chartutil.ProcessDependenciesWithMerge(c, user); err != nil {
 		return nil, err
 	}
-	return chartutil.CoalesceValues(c, user)
+	return helmsdk.For(helmversion.V3).Coalesce(c, user)
 }
 
 // TestRecordedCharts loads every chart of the recordings and compares its defaults with Helm's.

@@ -20,7 +20,7 @@ func (c *Chart) For(major helmversion.Major) (*Chart, error) {
 		return c, nil
 	}
 	c.other.Do(func() {
-		other := &Chart{chart: clone(c.chart), missing: c.missing, caveat: c.caveat}
+		other := &Chart{chart: clone(c.chart), missing: c.missing, caveat: c.caveat, note: c.note}
 		if major.Is4() {
 			other.major = helmversion.V4
 		}

@@ -50,6 +50,7 @@ func (l *Located) LoadFor(major helmversion.Major) (*Chart, error) {
 	if err != nil {
 		return nil, err
 	}
+	c.note = l.note
 	if l.build != nil && c.Incomplete() != nil {
 		c.missing, c.caveat = (*l.build)(c.chart), lockCaveat(c.chart)
 	}

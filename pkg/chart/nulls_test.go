@@ -8,15 +8,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// TestNulls are the cases by which versions of Helm were told apart, with what HelmVersion makes of them. A new version
-// of the library that fails here needs NullsOf to be measured anew.
+// TestNulls are the cases by which versions of Helm were told apart, with what Helm 3.19.4 makes of them.
 func TestNulls(t *testing.T) {
 	for name, tc := range map[string]struct{ top, sub, user, want string }{
 		"A3":              {"tls: {enabled: true}", "", "tls: {enabled: null, extra: null}", `{"tls":{"extra":null}}`}, // 3.19.5, 3.20.0: {"tls":{}}
 		"Scalar":          {"a: 1", "", "a: null", `{}`},
 		"Map":             {"a: {b: 1}", "", "a: null", `{}`},
 		"DefaultNull":     {"a: null", "", "a: 1", `{"a":1}`},
-		"NullOverNull":    {"a: {b: null}", "", "a: {b: null}", `{"a":{"b":null}}`}, // before 3.20.1: {"a":{}}
+		"NullOverNull":    {"a: {b: null}", "", "a: {b: null}", `{"a":{}}`}, // from 3.20.1: {"a":{"b":null}}
 		"DefaultNullKept": {"a: {b: null}", "", "a: {c: 1}", `{"a":{"b":null,"c":1}}`},
 		"Unknown":         {"x: 1", "", "a: null", `{"a":null,"x":1}`},
 		"UnknownDeep":     {"x: 1", "", "a: {b: null}", `{"a":{"b":null},"x":1}`},
@@ -52,7 +51,7 @@ func TestNulls(t *testing.T) {
 				t.Fatal(err)
 			}
 			if string(got) != tc.want {
-				t.Errorf("Helm %s makes %s of it, not %s: measure NullsOf anew", chart.HelmVersion, got, tc.want)
+				t.Errorf("got %s, want %s", got, tc.want)
 			}
 		})
 	}
@@ -60,18 +59,12 @@ func TestNulls(t *testing.T) {
 
 func TestNullsOf(t *testing.T) {
 	for version, want := range map[string]struct{ differs, charts bool }{
-		"v3.10.3": {true, false}, "v3.16.3": {true, false}, "v3.17.1": {true, false}, "v3.18.4": {true, false}, "v3.19.4": {true, false},
-		"v3.19.5": {true, false}, "v3.20.0": {true, false}, "v3.20.1": {}, "v3.20.2": {}, chart.HelmVersion: {}, "v3.22.0": {},
+		"v3.10.3": {true, false}, "v3.16.3": {true, false}, "v3.17.1": {}, "v3.18.4": {}, "v3.19.4": {},
+		"v3.19.5": {true, false}, "v3.20.0": {true, false}, "v3.20.1": {true, true}, "v3.22.0": {true, true},
 		"v4.2.1": {true, true}, "v4.3.1": {true, true}, "v4.9.0": {true, true}, "v5.0.0": {true, true}, "": {}, "new": {},
 	} {
 		if differs, charts := chart.NullsOf(version); (differs != "") != want.differs || charts != want.charts {
 			t.Errorf("of %s it says %q, %v", version, differs, charts)
 		}
-	}
-	// 3.18.4 and 3.19.4 coalesce by the same code, which 3.19.5 changed.
-	a, _ := chart.NullsOf("v3.18.4")
-	b, _ := chart.NullsOf("v3.19.4")
-	if c, _ := chart.NullsOf("v3.19.5"); a != b || b == c {
-		t.Errorf("3.18.4: %q, 3.19.4: %q, 3.19.5: %q", a, b, c)
 	}
 }

@@ -8,6 +8,8 @@ import (
 	"helm.sh/helm/v3/pkg/chartutil"
 	"pgregory.net/rapid"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmsdk"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 )
 
@@ -38,13 +40,13 @@ func TestEffectiveOfAnyChart(t *testing.T) {
 	})
 }
 
-// helm3 is what Helm's install hands to templates. It changes the chart and the values.
+// helm3 is what Helm's install hands to templates. It changes the chart and the values. TestNullsOfAnyChart holds its last
+// step to the program.
 func helm3(c *chart.Chart, user map[string]any) (map[string]any, error) {
 	if err := chartutil.ProcessDependenciesWithMerge(c, user); err != nil {
 		return nil, err
 	}
-	effective, err := chartutil.CoalesceValues(c, user)
-	return effective, err
+	return helmsdk.For(helmversion.V3).Coalesce(c, user)
 }
 
 // describe tells all of a chart that Helm's processing can change.

@@ -14,8 +14,7 @@ import (
 
 // Helm spends most of its coalescing time copying values, and copies a chart's defaults several times. A subtree that
 // exists in only one layer passes through unchanged, so this file replaces such subtrees with placeholders before
-// calling Helm and restores them afterwards. Helm still does all merging. TestJudgedOfAnyChart compares the result with
-// plain Helm.
+// merging and restores them afterwards. TestJudgedOfAnyChart compares the result with a merge of the whole values.
 
 // placeholder replaces a pruned subtree. It holds an index into a stash.
 type placeholder string
@@ -150,10 +149,10 @@ func (s *pruner) pruneChart(h *stash, c *chart.Chart, over []map[string]any) {
 		}
 		s.pruneChart(h, sub, below)
 	}
-	c.Values = s.pruneDefaults(h, c.Values, over)
+	c.Values = s.pruneDefaults(h, c.Values, over, !c.IsRoot())
 }
 
-func (s *pruner) pruneDefaults(h *stash, defaults map[string]any, over []map[string]any) map[string]any {
+func (s *pruner) pruneDefaults(h *stash, defaults map[string]any, over []map[string]any, isSubchart bool) map[string]any {
 	out := make(map[string]any, len(defaults))
 	for key, v := range defaults {
 		out[key] = v
@@ -164,13 +163,25 @@ func (s *pruner) pruneDefaults(h *stash, defaults map[string]any, over []map[str
 		m, isMap := v.(map[string]any)
 		_, isList := v.([]any)
 		switch {
+		case isMap && isSubchart && hasNull(m): // Helm drops those.
+			out[key] = s.pruneDefaults(h, m, below, isSubchart)
 		case !touched && (isMap || isList):
 			out[key] = h.add(v)
 		case isMap && len(below) > 0:
-			out[key] = s.pruneDefaults(h, m, below)
+			out[key] = s.pruneDefaults(h, m, below, isSubchart)
 		}
 	}
 	return out
+}
+
+// hasNull reports whether a map has a null at any depth, outside lists.
+func hasNull(tree map[string]any) bool {
+	for _, v := range tree {
+		if below, isMap := v.(map[string]any); v == nil || (isMap && hasNull(below)) {
+			return true
+		}
+	}
+	return false
 }
 
 // childMaps reports whether any of the trees has the key, and returns the key's values that are maps.

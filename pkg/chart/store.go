@@ -36,6 +36,7 @@ type Store struct {
 	git     Git
 	http    *http.Client
 	offline bool
+	hosts   func(url string) bool
 	helm    helmConfig
 	trust   trust.Policy
 
@@ -76,6 +77,9 @@ func WithHTTP(client *http.Client) Option {
 
 // WithOffline disables network access.
 func WithOffline() Option { return func(s *Store) { s.offline = true } }
+
+// WithHosts makes the Store offline for each repository or registry that a function does not accept.
+func WithHosts(accepts func(url string) bool) Option { return func(s *Store) { s.hosts = accepts } }
 
 // WithHelmConfig sets the paths of Helm's repositories.yaml and registry config.json. The defaults are Helm's own.
 func WithHelmConfig(repositories, registry string) Option {
@@ -178,8 +182,13 @@ type storedTree struct{ dir, origin, note string }
 func (s *Store) tree(ctx context.Context, source reference) (*storedTree, error) {
 	key := s.key(source)
 	// A lookup that failed without credentials can succeed once the URL is trusted.
-	attempt := fmt.Sprint(key, source.byHelm, source.trust.Allows(source.RepoURL), fetch.IsCacheOnly(ctx))
+	attempt := fmt.Sprint(key, source.byHelm, source.trust.Allows(source.RepoURL), s.isOfflineFor(ctx, source))
 	return s.trees.Try(attempt, func() (*storedTree, error) { return s.lookUp(ctx, source, key) })
+}
+
+func (s *Store) isOfflineFor(ctx context.Context, source reference) bool {
+	isOtherHost := s.hosts != nil && !s.hosts(source.RepoURL)
+	return s.offline || fetch.IsCacheOnly(ctx) || isOtherHost
 }
 
 // key returns the cache key of a source. It omits the path, so charts of one repo share a checkout.
@@ -192,7 +201,7 @@ func (s *Store) lookUp(ctx context.Context, source reference, key string) (*stor
 	if s.cache.dir == "" {
 		return nil, fmt.Errorf("%w: no cache folder to download into", ErrUnreachable)
 	}
-	if s.offline || fetch.IsCacheOnly(ctx) {
+	if s.isOfflineFor(ctx, source) {
 		return s.fromCache(source, key)
 	}
 	if cached, err := s.fromCache(source, key); err == nil && source.isPinned() && s.cache.hasIntact(filepath.Base(cached.dir)) {

@@ -166,7 +166,7 @@ func (a *applicationFile) textFindings() []finding.Finding {
 		for _, w := range a.doc.Warnings {
 			if w.Line > 0 {
 				lineInFile := w.Line + a.above // w.Line counts from the start of the document.
-				add(finding.Warning, lineInFile, w.Column, "duplicate key: the last one wins", "remove one of them")
+				add(SeverityOf(w), lineInFile, w.Column, "duplicate key: the last one wins", "remove one of them")
 			}
 		}
 	}

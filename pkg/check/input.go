@@ -24,6 +24,8 @@ type Input struct {
 	Config *config.Config
 	// Charts loads the charts that Applications refer to. If it is nil, checks that need a chart are skipped.
 	Charts Charts
+	// OwnCharts loads the charts that the repo has itself, from its work tree. If it is nil, Charts loads those too.
+	OwnCharts Charts
 	// Registry is the platform's release registry. It may be nil.
 	Registry *release.Registry
 	Detector *secret.Detector

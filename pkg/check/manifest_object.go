@@ -56,7 +56,7 @@ func (l *documentReader) warn() {
 	}
 	for _, w := range warnings {
 		if w.Line > 0 {
-			l.fault(RuleManifest, finding.Warning, position{w.Line + l.above, w.Column}, forKubernetes(w.Message), "keep only one of them")
+			l.fault(RuleManifest, SeverityOf(w), position{w.Line + l.above, w.Column}, forKubernetes(w.Message), "keep only one of them")
 		}
 	}
 	for _, w := range l.doc.Renamed[:min(len(l.doc.Renamed), maxFaults)] {

@@ -53,7 +53,7 @@ func TestManifestParse(t *testing.T) {
 		"Directive":     {"C5: Argo CD does not take directives", webMap, "%YAML 1.1\n---\n" + aMap, []string{"error manifest-parse " + webMap + ":1:1"}},
 		"Mark":          {"C5: a byte order mark begins a file", webMap, "\ufeff" + aMap, nil},
 		"MarkWithin":    {"and nothing within", webMap, aMap + "\ufeff---\n" + strings.Replace(aMap, "name: a", "name: b", 1), []string{"error manifest-parse " + webMap + ":7:1"}},
-		"KeyTwice":      {"a key that stands twice", webMap, aMap + "data: {}\n", []string{"warning manifest-parse " + webMap + ":7:1"}},
+		"KeyTwice":      {"a key that stands twice", webMap, aMap + "data: {}\n", []string{"error manifest-parse " + webMap + ":7:1"}},
 		"Latin":         {"no UTF-8", webMap, aMap + "# \xe9\n", []string{"error manifest-parse " + webMap + ":7:3"}},
 		"Json":          {"JSON is YAML", "env/manifests/namespaces/web/mine/a.yaml", `{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a"}}`, []string{"error artifact-path env/manifests/namespaces/web/mine/a.yaml:1:22 kind"}},
 		"JsonFile":      {"a .json file holds one object", "env/manifests/namespaces/web/a.json", `{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a"}}`, []string{"warning artifact-path env/manifests/namespaces/web/a.json:1:22 kind"}},

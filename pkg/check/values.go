@@ -105,13 +105,21 @@ func (c *valueCheck) text(file string, text []byte) *values.Document {
 			f.Message = "nonstandard YAML: Helm reads it, but findings have no line numbers"
 			f.Next = "rewrite it as standard YAML"
 		}
-		c.add(RuleParse, finding.Warning, f)
+		c.add(RuleParse, SeverityOf(w), f)
 	}
 	for _, w := range doc.Renamed[:min(len(doc.Renamed), maxListed)] {
 		c.add(RuleParse, finding.Warning, finding.Finding{File: file, Line: w.Line, Column: w.Column, Message: w.Message, Next: "retype or quote it"})
 	}
 	c.secrets(doc)
 	return doc
+}
+
+// SeverityOf returns the severity of a mistake that a parser accepts. It is an error if a value is lost.
+func SeverityOf(w values.Warning) finding.Severity {
+	if w.LosesValue {
+		return finding.Error
+	}
+	return finding.Warning
 }
 
 // edited reports a managed file whose content does not match the digest in its last header line.

@@ -149,7 +149,7 @@ func TestParseCases(t *testing.T) {
 		"A13Number":   {"a number as a key is text to Helm", "tcp: {8080: a/b:80}\n", nil},
 		"A13Twice":    {"8080 and \"8080\" are one key, of which Helm takes either", "tcp:\n  8080: a\n  \"8080\": b\n", []said{{check.RuleParse, e, "3:3", "", []string{"at random"}}}},
 		"A13Null":     {"Helm has no null keys", "a: 1\n~: x\n", []said{{check.RuleParse, e, "2:1", "", []string{"null key"}}}},
-		"A15":         {"the last one wins whole, and both lines are said", "image: {repository: r}\nb: 1\nimage: {tag: x}\n", []said{{check.RuleParse, w, "3:1", "", []string{"lines 1 and 3", "only the last"}}}},
+		"A15":         {"the last one wins whole, and both lines are said", "image: {repository: r}\nb: 1\nimage: {tag: x}\n", []said{{check.RuleParse, e, "3:1", "", []string{"lines 1 and 3", "only the last"}}}},
 		"A17CRLF":     {"line ends of Windows", "a: 1\r\ns: |\r\n  l1\r\n", nil},
 		"A17BOM":      {"a byte order mark", "\ufeffa: 1\n", nil},
 		"A17Tab":      {"a tab indents nothing", "a:\n\tb: 1\n", []said{{check.RuleParse, e, "2:1", "", []string{"found a tab; YAML requires spaces"}}}},
@@ -164,7 +164,7 @@ func TestParseCases(t *testing.T) {
 // TestLinesOfManaged holds that what is said of a managed file names the lines of the file, in its message too.
 func TestLinesOfManaged(t *testing.T) {
 	r := web("a: 1\nb: 1\na: 2\n", "", "", "")
-	want := []said{{check.RuleParse, finding.Warning, fmt.Sprintf("%d:1", headLines+3), "", []string{fmt.Sprintf("lines %d and %d;", headLines+1, headLines+3)}}}
+	want := []said{{check.RuleParse, finding.Error, fmt.Sprintf("%d:1", headLines+3), "", []string{fmt.Sprintf("lines %d and %d;", headLines+1, headLines+3)}}}
 	hold(t, "a key that stands twice", want, r.run(t, check.Options{}, check.RuleParse))
 	if diff := cmp.Diff([]where(nil), places(t, r.run(t, check.Options{}, check.RuleEdited, check.RuleSecret))); diff != "" {
 		t.Errorf("the comment above the values is no secret (-want +got)\n%s", diff)

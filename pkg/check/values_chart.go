@@ -5,6 +5,7 @@ import (
 	"errors"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -23,7 +24,11 @@ func (c *valueCheck) chart(ctx context.Context, managed, custom *values.Document
 	if err != nil {
 		return
 	}
-	loaded, err := c.run.in.Charts.Chart(ctx, chartAt(source))
+	charts := c.run.in.Charts
+	if c.run.in.OwnCharts != nil && c.unit.application.app.HasOwnChart() {
+		charts = c.run.in.OwnCharts
+	}
+	loaded, err := charts.Chart(ctx, chartAt(source))
 	if err != nil {
 		if ctx.Err() == nil {
 			c.noChart(source, err)
@@ -32,6 +37,11 @@ func (c *valueCheck) chart(ctx context.Context, managed, custom *values.Document
 	}
 	c.loaded = loaded
 	c.dependencies(source)
+	if note := loaded.Note(); note != "" && !fetch.IsExactVersion(source.TargetRevision) { // Such a tag rarely moves.
+		f := c.atChart(source)
+		f.Message, f.Next = "the chart may be out of date: "+note, "pass --fetch"
+		c.add(RuleChart, finding.Warning, f)
+	}
 	if !c.unit.managed || !c.unit.custom {
 		return // a missing value file fails the sync anyway; validating only the other file would mislead
 	}

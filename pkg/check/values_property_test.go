@@ -15,6 +15,8 @@ import (
 	"pgregory.net/rapid"
 	"sigs.k8s.io/yaml"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmsdk"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -97,7 +99,7 @@ func (r repo) helm(t *rapid.T, dir string, files ...string) error {
 	if err := chartutil.ProcessDependenciesWithMerge(loaded, user); err != nil {
 		return err
 	}
-	coalesced, err := chartutil.CoalesceValues(loaded, user)
+	coalesced, err := helmsdk.For(helmversion.V3).Coalesce(loaded, user)
 	if err != nil {
 		return err
 	}

@@ -30,6 +30,8 @@ type Config struct {
 	PreviewIgnore []string
 	// PreviewHide holds the changes that a preview only counts, in file order.
 	PreviewHide []HiddenChange
+	// PreviewDataLoss holds the apps whose loss of data is meant. An entry counts only for the change that adds it.
+	PreviewDataLoss []AcceptedLoss
 	// Recording is the folder of a recording, as a slash-separated path below that of the file. It may be empty.
 	Recording string
 }
@@ -37,6 +39,9 @@ type Config struct {
 // HiddenChange selects objects by their kind and name, or one of their fields with all below it. A * in any of the three
 // stands for any characters. An empty Kind or Name matches all objects, and an empty Field means the whole object.
 type HiddenChange struct{ Kind, Name, Field string }
+
+// AcceptedLoss names an app as a preview does, and says why it may lose data.
+type AcceptedLoss struct{ App, Reason string }
 
 // Input is the default for a flag. Line and Column locate its value and start at 1.
 type Input struct {

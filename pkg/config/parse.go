@@ -19,7 +19,8 @@ import (
 // The keys of the file and of its entries, in the order in which messages list them.
 const (
 	keysOfFile      = "exclude, secrets, rules, inputs, argocd, helm, preview, recording"
-	keysOfPreview   = "ignore, hide"
+	keysOfPreview   = "ignore, hide, dataLoss"
+	keysOfLoss      = "app, reason"
 	keysOfHidden    = "kind, name, field"
 	keysOfInputs    = "releases, managed, charts, helmfile, repoURL, revision, apps, tenants, defaults"
 	keysOfExclude   = "app, reason"
@@ -118,6 +119,20 @@ func (r *reader) preview(n *yaml.Node) {
 	for _, item := range r.list(fields["hide"], "hide") {
 		r.hiddenChange(item)
 	}
+	for _, item := range r.list(fields["dataLoss"], "dataLoss") {
+		r.acceptedLoss(item)
+	}
+}
+
+func (r *reader) acceptedLoss(n *yaml.Node) {
+	fields := r.mapping(n, "an entry of dataLoss", keysOfLoss)
+	if fields == nil {
+		return
+	}
+	r.config.PreviewDataLoss = append(r.config.PreviewDataLoss, AcceptedLoss{
+		App:    r.text(n, fields, "app", "name the app as the preview does"),
+		Reason: r.text(n, fields, "reason", "say why the data may go"),
+	})
 }
 
 func (r *reader) hiddenChange(n *yaml.Node) {

@@ -69,10 +69,11 @@ func TestSchemaDescribesEveryKey(t *testing.T) {
 	if err := json.Unmarshal(schemaText(t), &root); err != nil {
 		t.Fatal(err)
 	}
-	for keys, n := range map[string]*node{
-		keysOfFile: &root, keysOfInputs: root.Properties["inputs"], keysOfExclude: root.Properties["exclude"].Items,
-		keysOfException: root.Properties["secrets"].Items, keysOfRule: root.Properties["rules"].Items, keysOfPreview: root.Properties["preview"],
-		keysOfHidden: root.Properties["preview"].Properties["hide"].Items,
+	preview := root.Properties["preview"]
+	for n, keys := range map[*node]string{
+		&root: keysOfFile, root.Properties["inputs"]: keysOfInputs, root.Properties["exclude"].Items: keysOfExclude,
+		root.Properties["secrets"].Items: keysOfException, root.Properties["rules"].Items: keysOfRule, preview: keysOfPreview,
+		preview.Properties["hide"].Items: keysOfHidden, preview.Properties["dataLoss"].Items: keysOfLoss,
 	} {
 		if diff := cmp.Diff(slices.Sorted(strings.SplitSeq(keys, ", ")), slices.Sorted(maps.Keys(n.Properties))); diff != "" {
 			t.Errorf("-parser, +schema:\n%s", diff)

@@ -153,9 +153,8 @@ func TestCompare(t *testing.T) {
 			findings: []string{"warning null-without-effect custom:2:3 selector.component: the new chart has no default for null to remove, so .Values.selector.component is now null; remove it"},
 		},
 		"a null over a null": {
-			reason: "the key is the one that is meant", verdict: drift.Compatible, before: map[string]string{"values.yaml": "a: {b: 1, c: 2}"}, after: map[string]string{"values.yaml": "a: {b: null, c: 2}"}, custom: "a: {b: null}\n",
-			changes:  []string{"  default a.b: default changed from 1 to null"},
-			findings: []string{"warning null-without-effect custom:1:5 a.b: the new chart has no default for null to remove, so .Values.a.b is now null; remove it"},
+			reason: "Helm 3.19 still removes the key", verdict: drift.Compatible, before: map[string]string{"values.yaml": "a: {b: 1, c: 2}"}, after: map[string]string{"values.yaml": "a: {b: null, c: 2}"}, custom: "a: {b: null}\n",
+			changes: []string{"  default a.b: default changed from 1 to null"},
 		},
 		"another order": {
 			reason: "a value that both refuse breaks nothing, whatever the order of the schema's words", verdict: drift.Same,

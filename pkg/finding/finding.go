@@ -3,6 +3,7 @@ package finding
 
 import (
 	"cmp"
+	"crypto/sha256"
 	"slices"
 )
 
@@ -29,6 +30,8 @@ type Finding struct {
 	Path     string   `json:"path,omitempty"`
 	Message  string   `json:"message"`
 	Next     string   `json:"next,omitempty"`
+	// Identity is a digest of the object and the field that the finding is about, or zero. It tells old findings from new ones.
+	Identity [sha256.Size]byte `json:"-"`
 }
 
 // HasError reports whether any finding has severity Error.

@@ -67,6 +67,9 @@ func NewReport(run Run, findings []Finding) *Report {
 	slices.SortFunc(list, func(a, b Finding) int {
 		return cmp.Or(Compare(a, b), cmp.Compare(a.Severity, b.Severity), cmp.Compare(a.Next, b.Next))
 	})
+	for i := range list {
+		list[i].Identity = Finding{}.Identity // A reader cannot see it, so it must not keep two copies apart.
+	}
 	r := &Report{APIVersion: APIVersion, Kind: ReportKind, Findings: slices.Compact(list), Run: run}
 	if r.Findings == nil {
 		r.Findings = []Finding{} // so that the JSON has [] and not null

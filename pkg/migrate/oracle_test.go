@@ -14,6 +14,8 @@ import (
 	"helm.sh/helm/v3/pkg/chartutil"
 	helmvalues "helm.sh/helm/v3/pkg/cli/values"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmsdk"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 )
 
@@ -34,11 +36,11 @@ func helmEffective(chartDir string, options helmvalues.Options) (map[string]any,
 	if err := chartutil.ProcessDependenciesWithMerge(c, user); err != nil {
 		return nil, err
 	}
-	effective, err := chartutil.CoalesceValues(c, user)
+	effective, err := helmsdk.For(helmversion.V3).Coalesce(c, user)
 	if err != nil {
 		return nil, err
 	}
-	return printable(map[string]any(effective)).(map[string]any), nil
+	return printable(effective).(map[string]any), nil
 }
 
 // printable gives small integers the type that numbers of files have. --set brings int64 and -f float64; the two print

@@ -283,11 +283,11 @@ func TestProofNamesHelm(t *testing.T) {
 		options       migrate.Options
 		warns         string
 	}{
-		"Bundled":    {"Argo CD 3.2 drops a null over a null", "v3.2.11", "v3.18.4", "size: null", "size: 0", manifests, "a null set over a null default"},
+		"Bundled":    {"Argo CD 3.2 treats nulls as we do", "v3.2.11", "v3.18.4", "size: null", "size: 0", manifests, ""},
 		"Older":      {"Argo CD 2.8 does more otherwise", "v2.8.3", "v3.12.1", "size: null", "size: 0", manifests, "uses a subchart's default"},
-		"NoNull":     {"without a null there is nothing to differ in", "v3.2.11", "v3.18.4", "size: 1", "size: 0", manifests, ""},
-		"ToTheDigit": {"values that are equal to the digit are so in each Helm", "v3.2.11", "v3.18.4", "size: null", "size: 0", migrate.Options{}, ""},
-		"Introduced": {"with introduced keys they are not", "v3.2.11", "v3.18.4", "size: null", "size: 0\nm: 1", migrate.Options{AcceptAll: true}, "Helm v3.18.4"},
+		"NoNull":     {"without a null there is nothing to differ in", "v2.8.3", "v3.12.1", "size: 1", "size: 0", manifests, ""},
+		"ToTheDigit": {"values that are equal to the digit are so in each Helm", "v2.8.3", "v3.12.1", "size: null", "size: 0", migrate.Options{}, ""},
+		"Introduced": {"with introduced keys they are not", "v2.8.3", "v3.12.1", "size: null", "size: 0\nm: 1", migrate.Options{AcceptAll: true}, "Helm v3.12.1"},
 		"Major":      {"Helm 4 differs in what charts hold", "v3.6.7", "v4.3.3", "size: 1", "size: 0", manifests, "null in chart defaults"},
 		"Unknown":    {"the cluster's Argo CD is not known", "", "", "size: null", "size: 0", manifests, ""},
 	} {

@@ -82,7 +82,7 @@ func (r *report) part(p Part) {
 		f.Line, f.Column = p.Document.Position(append(p.At[:len(p.At):len(p.At)], h.Path...))
 	})
 	for _, c := range p.Comments {
-		r.add(r.detector.ScanText(c.Text), func(h secret.Hit, f *finding.Finding) {
+		r.add(r.detector.ScanComment(c.Text), func(h secret.Hit, f *finding.Finding) {
 			f.Line, f.Column, f.Message = c.Line+h.Line-1, 1, "in a comment: "+f.Message
 		})
 	}

@@ -76,7 +76,7 @@ func (s *Scanner) Values(id app.ID, file string, doc *values.Document, above int
 	hits := s.detector.Scan(tree)
 	r.addValues(hits, doc, above)
 	comments(func(line int, comment string) {
-		r.add(s.detector.ScanText(comment), func(h secret.Hit, f *finding.Finding) {
+		r.add(s.detector.ScanComment(comment), func(h secret.Hit, f *finding.Finding) {
 			f.Line, f.Column = line+h.Line-1+above, 1
 			f.Message = "in a comment: " + f.Message
 		})

@@ -44,9 +44,9 @@ func (w *walker) documents(s string) (worst verdict, ok bool) {
 		}
 	}
 	// Hits in comments get the path of the enclosing string.
-	w.label, w.inComment = label{}, true
+	w.label, w.inComment, w.hasExamples = label{}, true, true
 	found := slices.DeleteFunc(w.search(comments, false), func(f result) bool { return f.rule == RuleObject })
-	w.inComment = false
+	w.inComment, w.hasExamples = false, false
 	// Scan the raw comment lines too. Multi-line secrets are found by order and indentation, which the parser loses.
 	for _, block := range foldings(commentLines(s)) {
 		r := results{text: block}

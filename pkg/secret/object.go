@@ -8,8 +8,8 @@ import (
 )
 
 // payloads records hits for the data of a Secret or SecretList, and returns the keys that need no further scan. Every
-// literal in a Secret is a hit, however short. A map with stringData and no kind counts as a Secret too, because no
-// other kind has that field. The "properties" map of a schema is exempt.
+// literal in a Secret is a hit, however short, apart from Argo CD's settings. A map with stringData and no kind counts
+// as a Secret too, because no other kind has that field. The "properties" map of a schema is exempt.
 func (w *walker) payloads(m map[string]any, depth int) (scanned []string) {
 	if isKind(m, "SecretList") {
 		// The items of a typed list have no kind field.
@@ -29,11 +29,21 @@ func (w *walker) payloads(m map[string]any, depth int) (scanned []string) {
 		if m[k] == nil {
 			continue
 		}
-		_, isMap := m[k].(map[string]any)
-		if isKind(m, "Secret") || k == "stringData" && isMap && m["kind"] == nil && w.keyAbove(0) != "properties" {
+		data, isMap := m[k].(map[string]any)
+		isStringData := k == "stringData" && isMap
+		switch {
+		case isKind(m, "Secret") && isStringData:
+			settings, others := splitArgoSettings(m, data)
+			w.payload(others, k, depth)
+			w.key(k)
+			w.mapping(settings, plain, depth+1)
+			w.pop()
+		case isKind(m, "Secret"), isStringData && m["kind"] == nil && w.keyAbove(0) != "properties":
 			w.payload(m[k], k, depth)
-			scanned = append(scanned, k)
+		default:
+			continue
 		}
+		scanned = append(scanned, k)
 	}
 	return scanned
 }

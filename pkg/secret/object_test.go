@@ -2,10 +2,12 @@ package secret
 
 import (
 	"encoding/base64"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"sigs.k8s.io/yaml"
 )
 
 const testKey = "-----BEGIN RSA PRIVATE KEY-----\nMIIEpAIBAAKCAQEA7v\n-----END RSA PRIVATE KEY-----\n"
@@ -297,5 +299,28 @@ func TestScanText(t *testing.T) {
 				t.Errorf("%s\nScanText(...): -want, +got:\n%s", tc.reason, diff)
 			}
 		})
+	}
+}
+
+func TestSecretsOfArgoCD(t *testing.T) {
+	for data, want := range map[string]string{
+		`name: prod, server: "https://kubernetes.default.svc", config: '{"tlsClientConfig": {"insecure": false}}'`: "",
+		`type: helm, url: charts.example.test/team, enableOCI: "true"`:                                             "",
+		`name: prod, config: '{"execProviderConfig": {"args": ["walnut"]}}'`:                                       "stringData.config",
+		`url: "https://git.example.test/team", password: walnut`:                                                   "stringData.password",
+		`url: "https://ann:warm-kettle-19@git.example.test/team"`:                                                  "stringData.url",
+	} {
+		var object map[string]any
+		text := "{kind: Secret, metadata: {labels: {argocd.argoproj.io/secret-type: any}}, stringData: {" + data + "}}"
+		if err := yaml.Unmarshal([]byte(text), &object); err != nil {
+			t.Fatal(err)
+		}
+		var got []string
+		for _, hit := range New().Scan(object) {
+			got = append(got, hit.Path.String())
+		}
+		if diff := cmp.Diff(want, strings.Join(slices.Compact(got), " ")); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", data, diff)
+		}
 	}
 }

@@ -76,15 +76,15 @@ func (w *walker) findInOutline(r *results) {
 			_, data, _ = strings.Cut(strings.Trim(l.value, "{} "), ":")
 		}
 		if l.secret != nil && !isBlock && (l.key != "" || l.parent.siblings != l.secret) {
-			if v := checkPayload(unquote(data)); v > l.secret.reported {
+			if v := w.unlessExample(checkPayload(unquote(data)), data); v > l.secret.reported {
 				l.secret.reported = v
 				r.add(RuleObject, l.at, v)
 			}
 		}
 		if word, _, _ := strings.Cut(l.value, " #"); l.key == "value" && startsWithAny(word, `"'`) {
-			r.add(RuleAssignment, l.at, checkText(l.siblings.name, l.value))
+			r.add(RuleAssignment, l.at, w.unlessExample(checkText(l.siblings.name, l.value), word))
 		} else if l.key == "value" && isScalar(strings.TrimSpace(word)) && !startsWithAny(word, "|>{&*") {
-			r.add(RuleAssignment, l.at, checkText(l.siblings.name, word))
+			r.add(RuleAssignment, l.at, w.unlessExample(checkText(l.siblings.name, word), word))
 		}
 		if (isBlock || l.value == "") && i+1 < len(lines) && consistsOf(l.key, nameBytes) && w.tier(l.key) != plain {
 			r.add(RuleAssignment, lines[i+1].at, l.checkBelow(lines[i+1:]))

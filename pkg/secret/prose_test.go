@@ -2,10 +2,13 @@ package secret
 
 import (
 	"fmt"
+	"net/url"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // textHits returns the hits of ScanText as "line severity rule".
@@ -127,4 +130,21 @@ k: {password: '{{ .x }} + {{ .y }}!'}
 			want: map[string][]string{"a": assignment, "b": assignment, "c": assignment, "d": assignment, "f": assignment},
 		},
 	})
+}
+
+func TestExamplesInComments(t *testing.T) {
+	for value, want := range map[string]finding.Severity{
+		"password": finding.Warning, "examplepassword": finding.Warning, "my-api-key": finding.Warning, "secret123": finding.Warning,
+		"warm-kettle-19": finding.Error, "warm-monkey-lamp": finding.Error, "p@ssword": finding.Error, "HAGiIjHGbCXlMaXZ": finding.Error,
+	} {
+		for _, form := range []string{"# DB_PASSWORD: %q", "# redis://:%s@cache:6379/0"} {
+			text := fmt.Sprintf(form, url.QueryEscape(value))
+			if hits := New().ScanComment(text); len(hits) == 0 || hits[0].Severity != want {
+				t.Errorf("%s: got %+v, want the severity %s", text, hits, want)
+			}
+		}
+	}
+	if hits := New().ScanText("DB_PASSWORD: examplepassword"); len(hits) != 1 || hits[0].Severity != finding.Error {
+		t.Errorf("a text that may be deployed: got %+v, want an error", hits)
+	}
 }

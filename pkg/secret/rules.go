@@ -82,7 +82,7 @@ func describe(h Hit) (message, next string) {
 	case h.Rule == RuleObject:
 		return message, "use a SealedSecret or an ExternalSecret, or accept the place under secrets: in .apl.yaml"
 	case h.Severity == finding.Warning:
-		return message + " (well-known default)", "use a reference (existingSecret, secretKeyRef)"
+		return message + " (well-known default or example)", "use a reference (existingSecret, secretKeyRef)"
 	default:
 		return message, "use a reference (existingSecret, secretKeyRef), or accept the place under secrets: in .apl.yaml"
 	}

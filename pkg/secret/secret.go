@@ -103,8 +103,16 @@ func (d *Detector) Scan(tree any) []Hit {
 // ScanText returns the hits in free text, such as the comments of a YAML file: PEM keys, URLs with a password,
 // "password: hunter2", "the password is hunter2", and Secret objects. It ignores a "#" at the start of a line. The hits
 // have a Line and no Path. It takes time linear in the length of the text.
-func (d *Detector) ScanText(text string) []Hit {
+func (d *Detector) ScanText(text string) []Hit { return d.scanText(d.newWalker(), text) }
+
+// ScanComment is like ScanText, for a text that nothing deploys. A value that only shows the form of a setting is a warning there.
+func (d *Detector) ScanComment(text string) []Hit {
 	w := d.newWalker()
+	w.hasExamples = true
+	return d.scanText(w, text)
+}
+
+func (d *Detector) scanText(w *walker, text string) []Hit {
 	w.inComment = true
 	for _, f := range w.search(text, false) {
 		w.hits = append(w.hits, Hit{Line: f.line, Rule: f.rule, Severity: f.verdict.severity()})

@@ -180,6 +180,9 @@ func (w *walker) try(s *shape, r *results, name string, part span) {
 		if v == clean || !s.compiledBefore().MatchString(m.before[max(0, len(m.before)-maxBefore):]) {
 			continue
 		}
+		if s.rule != RulePrivateKey { // Its value is only the header.
+			v = w.unlessExample(v, m.value)
+		}
 		if s.rule != RuleAssignment || !w.isInImage(r.text, at) {
 			r.add(s.rule, at, v)
 		}

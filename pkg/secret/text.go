@@ -46,6 +46,9 @@ func (r *results) line(at int) int {
 // search runs all rules on text. It skips gitleaks' rules if the text already has a hit for the name it is under.
 func (w *walker) search(text string, reported bool) (found []result) {
 	w.inScript = strings.Contains(text, "kubectl ") && containsOneOf(text, " secret $", ` secret "$`, " secret/$")
+	if strings.Contains(text, "arn:aws") { // The part secret:NAME of such an address is no assignment.
+		text = arnForm().ReplaceAllLiteralString(text, "${arn}")
+	}
 	for _, folded := range slices.Compact(foldings(text)) {
 		r := results{text: folded}
 		if w.inComment {

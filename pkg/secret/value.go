@@ -29,6 +29,8 @@ var (
 	storeForm     = lazy(`^(ref\+[a-z0-9]+://|secretref\+|((>>)?vault|bao|env|file|pullsecret|awssm|ssm|secretsmanager|` +
 		`akeyless|<path):|(op|k8s|kubernetes|keyvault|gcpsm|azurekv|doppler)://|ext:/|secret:[a-z0-9.-]+/|` +
 		`arn:aws[a-z-]*:(secretsmanager|ssm|kms):|projects/[^/]+/secrets/|@Microsoft\.KeyVault\(|os\.environ/)`)
+	// arnForm matches the address of a secret, a parameter or a key in AWS, up to the end of its name and version.
+	arnForm       = lazy(`\barn:aws[a-z-]*:(secretsmanager|ssm|kms):[\w-]*:\d*:[\w/+.@!:*-]+`)
 	encryptedForm = lazy(`^(ENC\[\w+,|ENC\([A-Za-z0-9+/=]{16,}\)$|\{cipher\}|\$ANSIBLE_VAULT;\d|` +
 		`-----BEGIN (AGE ENCRYPTED FILE|PGP MESSAGE)-----)`)
 	// placeholderForm does not match "changeme", because charts and users deploy that word as a real password.
@@ -38,6 +40,8 @@ var (
 	// dummyForm matches the words that people give to a client that demands a key, although its server needs none.
 	dummyForm = lazy(`(?i)^(sk-)?(dummy|fake|unused|ignored|empty|placeholder|n/a|not[-_ ]?(used|needed|required|set)|` +
 		`not[-_ ]a[-_ ](secret|key)|no[-_ ]key([-_ ](needed|required))?)([-_ ]?(api[-_ ]?)?(key|token|secret|password|value))?$`)
+	// exampleForm matches the words of which people make an example of a secret.
+	exampleForm = lazy(`(?i)passw|secret|token|(^|[-_]|api)key|example|sample|change|your`)
 	// pemForm matches a PEM block around one short line, as found in documentation.
 	pemForm = lazy(`^-----BEGIN [A-Z ]+-----(?:\s|\\n)*([^\n]{0,80}?)(?:\s|\\n)*-----END [A-Z ]+-----(?:\\n)?$`)
 
@@ -101,6 +105,23 @@ func isPlaceholder(s string) bool {
 		return true
 	}
 	return placeholderForm().MatchString(s) && (s[0] != '<' || !looksGenerated(s[1:len(s)-1]))
+}
+
+// isExample reports whether s only shows the form of a setting, as "admin" and "my-api-token" do in a comment. A word with a digit
+// or a symbol, and any other phrase, can be the secret of a line that was commented out.
+func isExample(s string) bool {
+	const shortestPhrase = 16
+	s = strings.TrimSuffix(unquote(s), "123")
+	isPlainWord := consistsOf(s, letters) && len(s) < shortestPhrase
+	return consistsOf(s, letters+"-_") && isWordLike(s) && (isPlainWord || exampleForm().MatchString(s))
+}
+
+// unlessExample lowers the verdict on a value that is an example in a comment.
+func (w *walker) unlessExample(v verdict, value string) verdict {
+	if v == literal && w.hasExamples && isExample(value) {
+		return wellKnown
+	}
+	return v
 }
 
 // isFile reports whether s names a file. Random base64 may start with a slash, so the parts must look like names.

@@ -35,8 +35,10 @@ type walker struct {
 	embedded  bool
 	level     int
 	inComment bool
-	inScript  bool // the text passes a variable to kubectl as the name of a Secret
-	hits      []Hit
+	// hasExamples is true in a real comment. Any free text counts as inComment.
+	hasExamples bool
+	inScript    bool // the text passes a variable to kubectl as the name of a Secret
+	hits        []Hit
 
 	inParameters bool // the tree is the result of applying Helm parameters
 }

@@ -48,6 +48,8 @@ type Warning struct {
 	Line    int
 	Column  int
 	Message string
+	// LosesValue is true for a duplicate key whose first value the later one lacks.
+	LosesValue bool
 }
 
 var (

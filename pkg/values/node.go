@@ -1,8 +1,10 @@
 package values
 
 import (
+	"cmp"
 	"fmt"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -179,6 +181,7 @@ func (d *Document) checkMapping(n *yamlv3.Node) error {
 	type first struct {
 		line     int
 		identity string
+		value    *yamlv3.Node
 	}
 	seen := make(map[string]first, len(n.Content)/2)
 	for i := 0; i+1 < len(n.Content); i += 2 {
@@ -194,21 +197,39 @@ func (d *Document) checkMapping(n *yamlv3.Node) error {
 			d.Renamed = append(d.Renamed, Warning{Line: key.Line, Column: key.Column, Message: renamed(identity, text)})
 		}
 		before, twice := seen[text]
-		seen[text] = first{line: key.Line, identity: identity}
+		seen[text] = first{line: key.Line, identity: identity, value: n.Content[i+1]}
 		switch {
 		case !twice:
 		case before.identity == identity && identity != "float NaN": // two NaNs are distinct keys of a Go map
 			if len(d.Warnings) == maxWarnings {
 				continue
 			}
-			d.Warnings = append(d.Warnings, Warning{Line: key.Line, Column: key.Column, Message: fmt.Sprintf(
-				"duplicate key on lines %d and %d; Helm uses only the last", before.line+d.above, key.Line+d.above)})
+			message := fmt.Sprintf("duplicate key on lines %d and %d; Helm uses only the last", before.line+d.above, key.Line+d.above)
+			d.Warnings = append(d.Warnings, Warning{Line: key.Line, Column: key.Column, Message: message, LosesValue: isLostIn(before.value, n.Content[i+1])})
 		default:
 			return errorAt(d.Name, key.Line, key.Column,
 				"duplicate key with different types on lines %d and %d; remove one, or Helm picks at random", before.line+d.above, key.Line+d.above)
 		}
 	}
 	return nil
+}
+
+// isLostIn reports whether a node has a value that another one lacks at the same place. A null and an empty map or list have none.
+func isLostIn(first, last *yamlv3.Node) bool {
+	first, last = resolveAlias(first), resolveAlias(last)
+	switch first.Kind {
+	case yamlv3.MappingNode:
+		kept := valueNodes(last)
+		return slices.ContainsFunc(entries(first), func(e entry) bool { return isLostIn(e.value, cmp.Or(kept[e.key], &yamlv3.Node{})) })
+	case yamlv3.SequenceNode:
+		for i, item := range first.Content {
+			if isLostIn(item, cmp.Or(itemNode(last, i), &yamlv3.Node{})) {
+				return true
+			}
+		}
+		return false
+	}
+	return first.ShortTag() != "!!null" && (last.Kind != yamlv3.ScalarNode || first.Value != last.Value)
 }
 
 // renamed describes how Helm rewrites a key. It quotes no number, which could be a secret.

@@ -20,7 +20,7 @@ const FailsInBase = " (it fails in the base too)"
 // too, wherever its line has moved. Two things show that:
 //
 //   - For a secret, the base has the same secret in that file.
-//   - For any other finding, checkBase returns one of the same rule, app and value, which is at least as severe.
+//   - For any other finding, checkBase returns one of the same rule, app, object, field and value, which is at least as severe.
 //
 // An error such as a failed render keeps the base from showing the findings behind it. If the change repairs such an error, a finding
 // of that app is old if the change leaves its YAML document alone.
@@ -145,19 +145,25 @@ func (c *Change) wasHidden(f finding.Finding, repairedFiles []string) bool {
 }
 
 var (
-	// number matches the lines and indexes in a message, which other edits move.
-	number = regexp.MustCompile(`\d+`)
+	// position matches the lines and indexes in a message, which other edits move.
+	position = regexp.MustCompile(`\[\d+\]|\b(lines?|column|document) \d+( and \d+)?|\.(ya?ml|json|tpl|txt|jsonnet|libsonnet)(:\d+)+`)
+	// chartVersion matches the version in the name of a chart, which an upgrade changes.
+	chartVersion = regexp.MustCompile(`\bv?\d+\.\d+\.\d+[\w.+-]*`)
 	// afterValue matches what can follow a value on its line.
 	afterValue = regexp.MustCompile(`\s#.*|[,}\]].*`)
 )
 
-// identity returns a text that is equal for the same finding on both sides. It takes the text of the finding's file.
+// identity returns a text that is equal for the same finding on both sides. It takes the text of the finding's file. A finding about
+// the field of an object goes by those two. Any other has only its words, without the positions in them.
 func identity(f finding.Finding, text string) string {
 	if f.Rule == "chart-missing" || f.Rule == "app-unchecked" { // The message can have a chart's version.
 		return fmt.Sprintln(f.Rule, f.App)
 	}
-	message := strings.TrimSuffix(f.Message, FailsInBase)
-	return fmt.Sprintln(f.Rule, f.App, number.ReplaceAllString(f.Path+" "+message, ""), strings.Fields(valueAt(f, text)))
+	if f.Identity != (finding.Finding{}).Identity {
+		return fmt.Sprintln(f.Rule, f.App, f.Identity)
+	}
+	message := chartVersion.ReplaceAllString(strings.TrimSuffix(f.Message, FailsInBase), "")
+	return fmt.Sprintln(f.Rule, f.App, position.ReplaceAllString(f.Path+" "+message, ""), strings.Fields(valueAt(f, text)))
 }
 
 // valueAt returns the text that a finding points to. For a rule such as artifact-secret, that is the whole line and the block below it.

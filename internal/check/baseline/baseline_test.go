@@ -60,6 +60,11 @@ func ofApp(app string, f finding.Finding) finding.Finding {
 	return f
 }
 
+func ofField(field byte, f finding.Finding) finding.Finding {
+	f.Identity[0] = field
+	return f
+}
+
 func TestSplit(t *testing.T) {
 	t.Parallel()
 	const (
@@ -83,6 +88,17 @@ func TestSplit(t *testing.T) {
 		"a warning that is now an error": {inBase: findings{doubted("a", 0)}, found: findings{refused("a", 0)}, want: "new"},
 		"an error that is now a warning": {inBase: findings{refused("a", 0)}, found: findings{doubted("a", 0)}, want: "old"},
 		"a note that is now a warning":   {inBase: findings{at("object-refused", finding.Info, "a", 0)}, found: findings{doubted("a", 0)}, want: "new"},
+		"another number": {
+			inBase: findings{{Rule: "object-refused", Severity: finding.Error, Message: "redis-1: containers[0] is invalid"}},
+			found: findings{
+				{Rule: "object-refused", Severity: finding.Error, Message: "redis-2: containers[0] is invalid"},
+				{Rule: "object-refused", Severity: finding.Error, Message: "redis-1: containers[1] is invalid"},
+			},
+			want: "new old",
+		},
+		"the field of an object decides, and not the words": {
+			inBase: findings{ofField(1, refused("a", 0))}, found: findings{ofField(2, refused("a", 0)), ofField(1, doubted("b", 0))}, want: "new old",
+		},
 		"another version of a missing chart": {
 			inBase: findings{{Rule: "app-unchecked", Severity: finding.Warning, Message: "no chart at 1.0.0-rc.1"}},
 			found:  findings{{Rule: "app-unchecked", Severity: finding.Warning, Message: "no chart at 1.0.0"}}, want: "old",

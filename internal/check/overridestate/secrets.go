@@ -34,7 +34,7 @@ func (a App) Secrets(detector *secret.Detector) (findings []finding.Finding) {
 	}
 	if a.Choices.doc != nil {
 		a.Choices.doc.Comments(func(line int, comment string) {
-			for _, hit := range detector.ScanText(comment) {
+			for _, hit := range detector.ScanComment(comment) {
 				report(hit, line+hit.Line-1, "remove the comment")
 			}
 		})

@@ -30,6 +30,8 @@ const (
 	Immutable       RiskKind = "immutable"
 	BrokenReference RiskKind = "broken-reference"
 	PodSecurity     RiskKind = "pod-security"
+	LimitRange      RiskKind = "limit-range"
+	Conflict        RiskKind = "object-conflict"
 	BreakingCRD     RiskKind = "breaking-crd"
 	LeavesNodes     RiskKind = "leaves-nodes"
 	Prune           RiskKind = "prune"
@@ -39,7 +41,7 @@ const (
 
 // RiskKinds returns all kinds, worst first. The table of rules has each under the same name, with its class.
 func RiskKinds() []RiskKind {
-	return []RiskKind{DataLoss, Refused, Immutable, BrokenReference, PodSecurity, BreakingCRD, LeavesNodes, Prune, Restart, Image}
+	return []RiskKind{DataLoss, Refused, Immutable, BrokenReference, PodSecurity, LimitRange, Conflict, BreakingCRD, LeavesNodes, Prune, Restart, Image}
 }
 
 // Finding returns the risk as a warning about a subject, such as "Deployment web". The rule is the name of the risk's kind.

@@ -106,6 +106,7 @@ func (x *Index) find(ctx context.Context, replaced map[string][]byte) (_ *Index,
 	if err != nil {
 		return nil, err
 	}
+	index.Request = index.Request.WithArgoCD(index.found.ArgoCD)
 	index.Request.Workers = index.found.Workers // Kustomize takes longer to start than to build one app.
 	index.listKnown()
 	return index, nil

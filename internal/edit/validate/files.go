@@ -144,7 +144,7 @@ func (v *validator) mistakesIn(file *textFile) (found []finding.Finding) {
 	invalid, duplicates := file.Mistakes()
 	for _, duplicate := range duplicates[:min(len(duplicates), maxMistakes)] {
 		duplicate.Message += "; only one counts"
-		add(duplicate, finding.Warning, "keep only one of them")
+		add(duplicate.Error, check.SeverityOf(values.Warning{LosesValue: duplicate.LosesValue}), "keep only one of them")
 	}
 	if !file.mayBeInvalid {
 		return found

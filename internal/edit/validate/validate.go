@@ -16,10 +16,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/severity"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmdiff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -123,6 +125,7 @@ func validateWorkTree(ctx context.Context, sides *source.Repo, change *baseline.
 		return nil, err
 	}
 	defer previewed.Close()
+	request.Request = request.WithArgoCD(previewed.ArgoCD)
 	v := newValidator(sides, change, previewed, request)
 	found := make([][]finding.Finding, len(previewed.Entries))
 	inLayers := make([][]finding.Finding, len(previewed.Entries))
@@ -192,7 +195,13 @@ func (v *validator) checkEntry(ctx context.Context, entry preview.Entry) (found,
 			v.placeAtKeys(ctx, a.App, entry)
 			own = append(own, v.keysWithoutEffect(ctx, a)...)
 		}
+		if v.Helm == helmversion.Both && entry.IsChecked {
+			own = append(own, v.helmDifferences(a.App, entry)...)
+		}
 		for _, f := range own {
+			if f.Rule == check.RuleParse && (failure >= 0 || a.Layers == nil) { // The preview has the error of values that do not parse.
+				f.Severity = finding.Warning
+			}
 			if entry.IsSelected && !isViolation(f) {
 				inLayers = append(inLayers, v.inParent(ctx, a.App, f))
 			}
@@ -211,6 +220,30 @@ func (v *validator) checkEntry(ctx context.Context, entry preview.Entry) (found,
 		found = append(found, f)
 	}
 	return found, masked(inLayers, entry.Hide)
+}
+
+// helmDifferences returns a finding for each key to which Helm 3 and Helm 4 give other values.
+func (v *validator) helmDifferences(a appedit.App, entry preview.Entry) []finding.Finding {
+	var files []helmdiff.File
+	for _, layer := range a.Layers {
+		text := layer.Text
+		if layer.Document != nil && (text == nil || layer.IsOpaque) {
+			text, _ = values.Marshal(layer.Values) // These values were parsed from YAML.
+		}
+		files = append(files, helmdiff.File{Name: layer.File, Text: text})
+	}
+	found := helmdiff.Keys(finding.Finding{App: a.Name}, a.Chart, files, v.Detector)
+	for i, f := range found {
+		layer, key := a.LayerOf(appedit.KeyIn(f))
+		f.File, f.Line, f.Column = entry.Pair.After.File, entry.Pair.After.Line, 0
+		if key != nil {
+			f.File = layer.File
+			f.Line, f.Column = layer.Position(key)
+		}
+		f.Next = "before Argo CD moves to Helm 4, compare the output of kubectl apl render with --helm=3 and with --helm=4"
+		found[i] = f
+	}
+	return found
 }
 
 // checkLayers returns the findings of Check that are about the user's values, and the notes about their types.
@@ -263,7 +296,7 @@ func oncePerPlace(byApp [][]finding.Finding) (kept []finding.Finding) {
 }
 
 // severityOf returns the severity of a finding about a layer. Repositories that have passed without these checks keep
-// their exit code, so it is an error only if .apl.yaml says so, or for a secret that a change adds.
+// their exit code, so it is an error only if .apl.yaml says so, for a secret that a change adds, and for a lost value.
 func (v *validator) severityOf(f finding.Finding) finding.Severity {
 	isAccepted := f.File == layout.ConfigFile
 	switch {
@@ -271,7 +304,7 @@ func (v *validator) severityOf(f finding.Finding) finding.Severity {
 		return v.severityOfSecret(f, v.change.AddsSecret(f), v.isLikely(f))
 	case v.severities[f.Rule] != "" && !isAccepted:
 		return v.severities[f.Rule]
-	case f.Severity == finding.Info:
+	case f.Severity == finding.Info, f.Rule == check.RuleParse:
 		return f.Severity
 	}
 	return finding.Warning

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -86,14 +87,35 @@ func match(problems, others []Located) []*Located {
 				continue
 			}
 			id := p.reason() + identify(p)
-			if list := free[id]; len(list) > 0 {
-				partners[i] = &others[list[0]]
-				taken[list[0]] = true
+			list := free[id]
+			if at := slices.IndexFunc(list, func(other int) bool { return !p.isInOtherItem(others[other]) }); at >= 0 {
+				partners[i] = &others[list[at]]
+				taken[list[at]] = true
+				list[at] = list[0]
 				free[id] = list[1:]
 			}
 		}
 	}
 	return partners
+}
+
+// isInOtherItem reports whether two problems of one field are in different items of a list, as in two containers. An item that only
+// one version has may have been renamed.
+func (p Located) isInOtherItem(other Located) bool {
+	nameIn := func(l Located, depth int) string {
+		return kubefields.NestedString(tree.At(l.Tree, l.At[:depth+1]), "name")
+	}
+	has := func(l Located, depth int, name string) bool {
+		items := kubefields.Nested[[]any](tree.At(l.Tree, l.At[:depth]))
+		return slices.ContainsFunc(items, func(item any) bool { return kubefields.NestedString(item, "name") == name })
+	}
+	for depth, step := range p.At[:min(len(p.At), len(other.At))] {
+		name, otherName := nameIn(p, depth), nameIn(other, depth)
+		if step.IsIndex && name != otherName && has(other, depth, name) && has(p, depth, otherName) {
+			return true
+		}
+	}
+	return false
 }
 
 func (p Located) reason() string { return fmt.Sprintln(p.Object.Kind, p.Type, p.Message) }
@@ -102,6 +124,19 @@ func (p Located) reason() string { return fmt.Sprintln(p.Object.Kind, p.Type, p.
 func (p Located) Value() any {
 	v, _ := values.Lookup(p.Tree, p.At)
 	return v
+}
+
+// Identity returns a text that is equal for a field of two versions of an object, however the items of its lists move. It differs if
+// the field has another scalar. It is not masked.
+func Identity(object map[string]any, at values.Path) string {
+	p := Located{Problem: Problem{At: at}, Tree: object}
+	metadata := kubefields.NestedMap(object, "metadata")
+	identity := fmt.Sprintln(object["kind"], metadata["namespace"], metadata["name"], p.field(true))
+	switch p.Value().(type) {
+	case map[string]any, []any:
+		return identity
+	}
+	return identity + fmt.Sprint(p.Value())
 }
 
 // field returns the problem's path without indexes. With items, it identifies list items by name or content.

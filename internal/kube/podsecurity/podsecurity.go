@@ -91,7 +91,7 @@ func (l Level) Violations(o manifest.Object, kubeVersion string) (violations []V
 	if l.Name == "" {
 		return nil
 	}
-	pod, hasPods := podOf(o)
+	pod, hasPods := PodOf(o)
 	if !hasPods {
 		return nil
 	}
@@ -149,8 +149,8 @@ func templateOf(o manifest.Object) map[string]any {
 	return pod.Template
 }
 
-// podOf returns a pod of an object as admission gets it, as far as the rules can tell the difference.
-func podOf(o manifest.Object) (pod corev1.PodTemplateSpec, ok bool) {
+// PodOf returns a pod of an object as admission gets it, as far as the rules can tell the difference.
+func PodOf(o manifest.Object) (pod corev1.PodTemplateSpec, ok bool) {
 	template := templateOf(o)
 	if template == nil {
 		return pod, false

@@ -33,6 +33,8 @@ type Reference struct {
 	// items of its lists move.
 	At   values.Path
 	Slot string
+	// PartAt is the field that names the part, or nil if that is At.
+	PartAt values.Path
 	// OnlyIfEdited is true if the object still works once the target is gone, as a binding does without its subject.
 	OnlyIfEdited bool
 	// IsAtProxy is true if the target is in the namespace of the proxy that an Istio Gateway selects. The Gateway does not tell
@@ -88,6 +90,15 @@ func fromPod(o manifest.Object) (references []Reference) {
 	return references
 }
 
+// NeededToStart returns the references without which an object does not get healthy, so that a sync waits for it in vain. A pod
+// starts without its pull secret if the image is public, and nothing waits for the pods of a CronJob.
+func NeededToStart(o manifest.Object) []Reference {
+	if !hasWholePod(o.ID) || o.ID.Kind == "CronJob" {
+		return nil
+	}
+	return slices.DeleteFunc(From(o), func(r Reference) bool { return strings.Contains(r.Slot, "imagePullSecrets") })
+}
+
 // hasWholePod reports whether a kind describes its pods itself. What an operator adds to them, or beside them, is unknown.
 func hasWholePod(id manifest.ID) bool { return workload.Is(id) && !workload.IsOperated(id) }
 
@@ -108,10 +119,11 @@ func (r row) read(from manifest.ID, found field) (references []Reference) {
 		return nil
 	}
 	withPart := func(word, path string) {
-		for _, part := range partsAt(fields, word, path) {
+		for _, part := range find(fields, path) {
 			one := whole
-			one.Part = part
-			if isName(part) {
+			one.Part = word + " " + fmt.Sprint(part.value)
+			one.PartAt = slices.Concat(found.at, part.at)
+			if isName(one.Part) {
 				references = append(references, one)
 			}
 		}

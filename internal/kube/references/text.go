@@ -89,3 +89,42 @@ func UndefinedVariables(o manifest.Object) (undefined []Variable) {
 	}
 	return undefined
 }
+
+// VariableUse is a $(NAME) in the value of a variable, whose container defines NAME.
+type VariableUse struct {
+	Container, In, Name string
+	At                  values.Path
+	// IsEarly is true if NAME comes only later in the list. Kubernetes then takes it from envFrom, or leaves the text as it is.
+	IsEarly, HasEnvFrom bool
+}
+
+// Same reports whether two uses are of one name, in one variable of one container.
+func (u VariableUse) Same(other VariableUse) bool {
+	return u.Container == other.Container && u.In == other.In && u.Name == other.Name
+}
+
+// VariableUses returns those of all containers of an object.
+func VariableUses(o manifest.Object) (uses []VariableUse) {
+	pod, _ := workload.PodOf(o)
+	for _, container := range slices.Concat(find(pod.Template, "spec.containers.*"), find(pod.Template, "spec.initContainers.*")) {
+		items := find(container.value, "env.*")
+		first := map[string]int{}
+		for i, item := range slices.Backward(items) {
+			first[kubefields.NestedString(item.value, "name")] = i
+		}
+		for i, item := range items {
+			use := VariableUse{
+				Container: kubefields.NestedString(container.value, "name"), In: kubefields.NestedString(item.value, "name"),
+				HasEnvFrom: len(find(container.value, "envFrom.*")) > 0,
+			}
+			for _, match := range variable.FindAllStringSubmatch(kubefields.NestedString(item.value, "value"), -1) {
+				if at, isDefined := first[match[1]]; isDefined && !strings.HasPrefix(match[0], "$$") {
+					use.Name, use.IsEarly = match[1], at > i
+					use.At = pod.Field(slices.Concat(container.at, item.at).Key("value"))
+					uses = append(uses, use)
+				}
+			}
+		}
+	}
+	return uses
+}

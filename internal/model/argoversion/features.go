@@ -38,6 +38,8 @@ const (
 	ServerSideRBAC
 	// HelmVersion4 means that Helm 4 renders the charts, and that helm.version of a source can be v4.
 	HelmVersion4
+	// NewerJsonnet is go-jsonnet 0.22. Older versions have 0.21, which is built in.
+	NewerJsonnet
 	// SyncLeavesStatus means that a sync with RespectIgnoreDifferences does not write an object's status back, which stalls a
 	// root app (argo-cd pull request 28201).
 	SyncLeavesStatus
@@ -75,7 +77,7 @@ func (f Feature) since() []string {
 		return []string{"3.4.4", "3.3.12"}
 	case ServerSideRBAC:
 		return []string{"3.4.5", "3.3.13"}
-	case HelmVersion4:
+	case HelmVersion4, NewerJsonnet:
 		return []string{"3.5"}
 	case ClaimTemplateOption:
 		return []string{"3.6", "3.5.12", "3.4.18"}

@@ -2,7 +2,9 @@
 package helmversion
 
 import (
+	"bytes"
 	"errors"
+	"regexp"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -56,4 +58,14 @@ func (m Major) Parse(name string, text []byte) (*values.Document, error) {
 		return values.ParseAll(name, text)
 	}
 	return values.Parse(name, text)
+}
+
+// blockScalar matches the header of a block scalar.
+var blockScalar = regexp.MustCompile(`(?m)[:-] +[|>][+\d-]*\s*(#.*)?$`)
+
+// MayParseOtherwise reports whether the two versions can read other values from a text: it may have several documents, or end in a
+// block scalar without a newline.
+func MayParseOtherwise(text []byte) bool {
+	hasSeparator := bytes.Contains(text, []byte("\n---")) || bytes.HasPrefix(text, []byte("--- "))
+	return hasSeparator || (!bytes.HasSuffix(text, []byte("\n")) && blockScalar.Match(text))
 }

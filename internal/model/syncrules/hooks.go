@@ -1,7 +1,9 @@
 package syncrules
 
 import (
+	"cmp"
 	"slices"
+	"strconv"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
@@ -99,4 +101,37 @@ func RunsInSync(tree object) bool {
 		phases = helmPhases()
 	}
 	return slices.ContainsFunc(phases, func(phase string) bool { return annotated(tree, key, phase) })
+}
+
+// WaveAnnotation orders the objects of one phase of a sync.
+const WaveAnnotation = "argocd.argoproj.io/sync-wave"
+
+// Step is a wave of a phase. A sync applies the objects of one step together, and waits for their health before it goes on.
+type Step struct{ phase, wave int }
+
+// IsAfter reports whether a sync gets to the step later than to another one.
+func (s Step) IsAfter(other Step) bool {
+	return cmp.Or(s.phase-other.phase, cmp.Compare(s.wave, other.wave)) > 0
+}
+
+// StepOf returns the first step in which a sync applies an object. Argo CD's own annotations override Helm's.
+func StepOf(tree object) (step Step) {
+	annotations := annotationsOf(tree)
+	hooks := annotations[helmHook]
+	if hasAny(annotations[argoHook], argoPhases()...) {
+		hooks = annotations[argoHook]
+	}
+	switch {
+	case hasAny(hooks, "PreSync", "pre-install", "pre-upgrade"):
+		step.phase = -1
+	case hasAny(hooks, "Sync"):
+	case hasAny(hooks, "PostSync", "SyncFail", "post-install", "post-upgrade"):
+		step.phase = 1
+	}
+	var err error
+	step.wave, err = strconv.Atoi(annotations[WaveAnnotation])
+	if err != nil {
+		step.wave, _ = strconv.Atoi(annotations["helm.sh/hook-weight"]) // An invalid weight counts as 0.
+	}
+	return step
 }

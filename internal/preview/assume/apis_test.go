@@ -36,6 +36,9 @@ func TestAPIs(t *testing.T) {
 		detail := "the cluster lacks " + apis + ", with which the change has another effect"
 		return result.Assumption{Kind: result.AssumedAPI, Detail: detail, Flag: "--api-versions " + flag}
 	}
+	needs := func(apis, flag string) result.Assumption {
+		return result.Assumption{Kind: result.AssumedAPI, Detail: "the cluster has " + apis + ", without which the change does less", Flag: "--api-versions " + flag}
+	}
 	offers := func(api string) result.Assumption {
 		detail := "the cluster has " + api + ", since the repo renders the CRD"
 		return result.Assumption{Kind: result.AssumedAPI, Detail: detail, Flag: "--api-versions " + api}
@@ -56,18 +59,22 @@ func TestAPIs(t *testing.T) {
 			want:     assuming(true),
 		},
 		"an API that Helm has by itself": {template: sizeIf(has("apps/v1")), want: assuming(true)},
-		"an API that hides the change":   {template: sizeIf(has(a)), want: assuming(false, lacks(a, a))},
+		"an API that hides the change":   {template: sizeIf(has(a)), want: assuming(true, needs(a, a))},
 		"an API that hides a part of the change": {
 			template: sizeIf(has(a)) + "---\n" + configMap("shown", "{{ .Values.size }}"),
 			want:     assuming(true, lacks(a, a)),
 		},
+		"an API that hides an object which the change adds": {
+			template: configMap("shown", "{{ .Values.size }}") + "{{ if and " + has(a) + " (gt .Values.size 1.0) }}\n---\n" + configMap("monitor", "1") + "{{ end }}",
+			want:     assuming(true, needs(a, a)),
+		},
 		"only the API that matters is named": {
 			template: sizeIf(has(a)) + "{{ if " + has(b) + " }}\n---\n" + configMap("route", "1") + "{{ end }}",
-			want:     assuming(false, lacks(a, a)),
+			want:     assuming(true, needs(a, a)),
 		},
 		"two APIs that only matter together": {
 			template: sizeIf("and " + has(a) + " " + has(b)),
-			want:     assuming(false, lacks(a+", "+b, a+","+b)),
+			want:     assuming(true, needs(a+", "+b, a+","+b)),
 		},
 		"an API with which only the new side fails": {
 			template: configMap("web", "{{ .Values.size }}") + "{{ if and " + has(a) + " (gt .Values.size 1.0) }}{{ fail `too large` }}{{ end }}",
@@ -79,22 +86,22 @@ func TestAPIs(t *testing.T) {
 		},
 		"an app renders the CRD":             {template: sizeIf(has(a)), others: crds, want: assuming(true, offers(a))},
 		"an app renders the CRD of the kind": {template: sizeIf(has(a + "/Monitor")), others: crds, want: assuming(true, offers(a+"/Monitor"))},
-		"the CRD is of another kind":         {template: sizeIf(has(a + "/Probe")), others: crds, want: assuming(false, lacks(a+"/Probe", a+"/Probe"))},
+		"the CRD is of another kind":         {template: sizeIf(has(a + "/Probe")), others: crds, want: assuming(true, needs(a+"/Probe", a+"/Probe"))},
 		"the CRD has another version": {
 			template: sizeIf(has(a)),
 			others:   join(crds, files{"crds/monitor.yaml": strings.Replace(monitorCRD, "name: v1", "name: v1beta1", 1)}),
-			want:     assuming(false, lacks(a, a)),
+			want:     assuming(true, needs(a, a)),
 		},
 		"the CRD goes to another cluster": {
 			template: sizeIf(has(a)),
 			others:   join(crds, files{"crds.yaml": strings.Replace(crds["crds.yaml"], "in-cluster", "other", 1)}),
-			want:     assuming(false, lacks(a, a)),
+			want:     assuming(true, needs(a, a)),
 		},
-		"no app renders the CRD": {template: sizeIf(has(a)), others: files{"crds/monitor.yaml": monitorCRD}, want: assuming(false, lacks(a, a))},
+		"no app renders the CRD": {template: sizeIf(has(a)), others: files{"crds/monitor.yaml": monitorCRD}, want: assuming(true, needs(a, a))},
 		"the flag for a missing API keeps the present one": {
 			template: sizeIf("and " + has(a) + " " + has(b)),
 			others:   crds,
-			want:     assuming(false, lacks(b, a+","+b)),
+			want:     assuming(true, needs(b, a+","+b)),
 		},
 		"the Application names the APIs": {
 			template: sizeIf(has(a)),
@@ -113,7 +120,12 @@ func TestAPIs(t *testing.T) {
 			if !comparison.HasObjects() {
 				t.Fatalf("web fails: %v, %v", comparison.Before.Failed, comparison.After.Failed)
 			}
-			got := outcome{len(comparison.Differences) > 0, assumed[0].Decisive(t.Context(), comparison)}
+			assumptions, needed := assumed[0].Decisive(t.Context(), comparison)
+			if needed != nil {
+				assumed[0].Give(needed)
+				comparison = rendered.Compare(t.Context(), web)
+			}
+			got := outcome{len(comparison.Differences) > 0, assumptions}
 			if diff := cmp.Diff(tc.want, got); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}

@@ -5,14 +5,18 @@ package effect
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/appset"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -23,8 +27,11 @@ func Predict(ctx context.Context, j syncrisk.Judge, apps []*rendered.Comparison,
 	effects := make([]syncrisk.Assessment, len(apps))
 	_ = concurrent.Each(ctx, apps, func(i int, c *rendered.Comparison) {
 		if c.HasObjects() {
-			effects[i] = j.Objects(ctx, changeOf(ctx, c))
+			change := changeOf(ctx, c)
+			effects[i] = j.Objects(ctx, change)
+			effects[i].Notes = append(effects[i].Notes, syncrisk.RandomSecrets(ctx, change, effects[i].Edits)...)
 			awaitCorrection(c.Pair, effects[i].Objects, answers)
+			doubtArguments(c.Pair, &effects[i])
 		}
 	})
 	noteTakeovers(apps, effects)
@@ -76,4 +83,21 @@ func UnknownLoss(ctx context.Context, c *rendered.Comparison) []syncrisk.Risk {
 		condition = phrase.Join(", ", condition, "if it has apps for other clusters")
 	}
 	return []syncrisk.Risk{{Kind: syncrisk.DataLoss, Detail: "all that it deployed, which could not be rendered", Condition: condition}}
+}
+
+// doubtArguments turns the refusal of a new object into a warning if the app is an assumed Jsonnet function. Its real Application
+// passes arguments, so the defaults prove nothing.
+func doubtArguments(p *graph.Pair, synced *syncrisk.Assessment) {
+	if !p.Node().Guessed || !slices.ContainsFunc(p.After.AllInputs(), func(in *graph.Input) bool { return in.TakesArguments }) {
+		return
+	}
+	for i, o := range synced.Objects {
+		isDoubted := func(r syncrisk.Risk) bool { return r.Kind == syncrisk.Refused && o.Change == manifest.Added }
+		for _, r := range group.Where(o.Risks, isDoubted) {
+			f := finding.Finding{Rule: dryrun.RuleSuspect, Severity: finding.Warning, Next: "pass the real Application with -f"}
+			f.Message = phrase.Join(": ", o.ID.Kind+" "+o.ID.Name+" is refused with the default arguments", r.Detail, r.Reason)
+			synced.Notes = append(synced.Notes, syncrisk.Note{Finding: f, Tree: o.After})
+		}
+		synced.Objects[i].Risks = slices.DeleteFunc(o.Risks, isDoubted)
+	}
 }

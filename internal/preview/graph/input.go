@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
@@ -119,6 +120,18 @@ func (in *Input) SetAPIVersions(versions []string) {
 		loaded.APIVersions = versions
 		loaded.AssumesAPIs = true
 		in.first = &firstRender{}
+	}
+}
+
+// SwitchHelm gives the charts of the source a version of Helm, and forgets its objects. It returns a function that takes both back.
+// Nothing may render meanwhile.
+func (in *Input) SwitchHelm(major helmversion.Major) (undo func()) {
+	first := in.first
+	in.UseHelm(major)
+	in.first = &firstRender{}
+	return func() {
+		in.UseHelm(helmversion.Auto)
+		in.first = first
 	}
 }
 

@@ -1,11 +1,13 @@
 package graph
 
 import (
+	"maps"
 	"path"
 	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 )
 
 // Ledger holds what the known apps account for.
@@ -51,6 +53,26 @@ func (l Ledger) add(n *Node) {
 			l.Listed.Add(in.Folders...)
 		}
 	}
+}
+
+// NamedForOtherBranches returns the paths that will count once the change reaches another branch. Those are the paths of the apps that
+// follow such a branch, and of the Applications that the work tree has in the folders of these apps.
+func (g *Graph) NamedForOtherBranches(pairs []*Pair, l Ledger) changeset.Paths {
+	named := maps.Clone(l.OnOtherBranch)
+	for _, p := range pairs {
+		if slices.ContainsFunc(p.Node().Readers(), func(r *source.Reader) bool { return len(r.OtherBranches) > 0 }) {
+			named.Add(g.Work.namedPaths(p.Node().Declaration)...)
+		}
+	}
+	for _, name := range g.Work.Tree.Paths() {
+		if !l.OnOtherBranch.Covers(name) || !changeset.IsData(name) {
+			continue
+		}
+		for _, d := range g.Work.ParseFile(name).Declared {
+			named.Add(g.Work.namedPaths(d)...)
+		}
+	}
+	return named
 }
 
 // ScopedPaths returns the paths that a set accounts for without reading them. It never accounts for the whole repo.

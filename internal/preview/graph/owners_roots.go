@@ -20,10 +20,13 @@ func (w *Pairing) pairRoots(ctx context.Context, base, work *Forest) (added []*N
 			broken[n.Side][n.File] = p
 		}
 	}
-	adopted := map[string]*Node{}
+	adopted, isNewlyApplied := map[string]*Node{}, map[string]bool{}
 	for _, n := range work.inFiles {
 		if work.applied[n.File] && !slices.Contains(work.Roots, n) {
 			adopted[fileAndID(n)] = n
+		}
+		if work.applied[n.File] && !base.applied[n.File] {
+			isNewlyApplied[n.ID()+n.spec("destination")] = true
 		}
 	}
 	for _, p := range pairs {
@@ -40,7 +43,8 @@ func (w *Pairing) pairRoots(ctx context.Context, base, work *Forest) (added []*N
 		case p.After == nil:
 			p.Fate = fateOfRoot(n)
 			p.After = adopted[fileAndID(n)]
-			if p.After != nil && base.doubt(n) != "" {
+			isEnabled := p.After != nil || isNewlyApplied[n.ID()+n.spec("destination")] // Its file can get another name for that.
+			if isEnabled && base.doubt(n) != "" {
 				w.seen[w.Base][n.Declaration] = true
 				continue // It may not have existed, so it is shown as added.
 			}

@@ -4,14 +4,9 @@ import (
 	"context"
 	"errors"
 	"io/fs"
-	"maps"
-	"path"
 	"slices"
 	"strings"
 
-	"github.com/bmatcuk/doublestar/v4"
-
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
@@ -47,7 +42,7 @@ func (n *Node) loadSet(ctx context.Context) {
 	}
 	if err != nil {
 		n.Broken = err
-		n.findScope()
+		n.findScope(n.sourcesOfUnknownApps(ctx))
 		return
 	}
 	for _, a := range apps {
@@ -127,110 +122,8 @@ func (n *Node) UnknownApps(ctx context.Context) (apps []map[string]any, read []s
 	return slices.DeleteFunc(apps, isKnown), reader.Paths
 }
 
-// findScope finds the paths that a set and its Applications can read, whatever its generators yield.
-func (n *Node) findScope() {
-	sources := appspec.Sources(n.Tree)
-	generators := kubefields.Nested[[]any](n.Tree, "spec", "generators")
-	elsewhere := phrase.JSON(generators) + kubefields.NestedString(n.Tree, "spec", "templatePatch")
-	setsSource := strings.Contains(elsewhere, `"source`) || strings.Contains(elsewhere, "source:") || strings.Contains(elsewhere, "sources:")
-	if len(sources) == 0 || setsSource {
-		n.scope = append(n.scope, ".")
-	}
-	n.scopePatterns(generators)
-	for _, s := range sources {
-		url, dir := kubefields.NestedString(s, "repoURL"), kubefields.NestedString(s, "path")
-		inThisRepo := dir != "" && n.mayBeThisRepo(url)
-		if inThisRepo {
-			n.scope = append(n.scope, fixedPart(dir))
-		}
-		for _, item := range kubefields.Nested[[]any](s, "helm", "valueFiles") {
-			entry, _ := item.(string)
-			ref, inRef, _ := strings.Cut(entry, "/")
-			switch {
-			case strings.HasPrefix(entry, "$"):
-				n.addScope(urlOfRef(sources, ref[1:]), fixedPart(inRef))
-			case inThisRepo && strings.HasPrefix(entry, "/"):
-				n.scope = append(n.scope, fixedPart(inRef))
-			case strings.HasPrefix(entry, "{{"), strings.Contains(dir, "{{") && strings.Contains(entry, ".."):
-				n.scope = append(n.scope, ".")
-			case inThisRepo:
-				n.scope = append(n.scope, fixedPart(path.Join(dir, entry)))
-			}
-		}
-	}
-}
-
-// scopePatterns adds the patterns of the git generators below a value to the scope.
-func (n *Node) scopePatterns(value any) {
-	switch v := value.(type) {
-	case []any:
-		for _, item := range v {
-			n.scopePatterns(item)
-		}
-	case object:
-		for _, pattern := range slices.Concat(kubefields.Nested[[]any](v, "git", "files"), kubefields.Nested[[]any](v, "git", "directories")) {
-			n.scopePattern(kubefields.NestedString(v, "git", "repoURL"), kubefields.NestedString(pattern, "path"))
-		}
-		for _, key := range slices.Sorted(maps.Keys(v)) {
-			n.scopePatterns(v[key])
-		}
-	}
-}
-
-// scopePattern adds one pattern. Another repo may be this one after all, so the changed files that match count for it.
-func (n *Node) scopePattern(url, pattern string) {
-	if strings.Contains(pattern, "{{") || n.mayBeThisRepo(url) {
-		n.addScope(url, fixedPart(pattern))
-		return
-	}
-	for _, name := range n.Side.Graph.Changes.Paths {
-		if doublestar.MatchUnvalidated(pattern, name) || doublestar.MatchUnvalidated(pattern+"/**", name) {
-			n.addScope(url, name)
-		}
-	}
-}
-
-// addScope records that a set may read a path of a repo.
-func (n *Node) addScope(url, name string) {
-	if n.mayBeThisRepo(url) {
-		n.scope = append(n.scope, name)
-		return
-	}
-	n.scopeElsewhere = append(n.scopeElsewhere, source.Place{URL: url, Path: name})
-}
-
-// mayBeThisRepo reports whether a URL in a set is that of this repo, or is not known before its generators have run.
-func (n *Node) mayBeThisRepo(url string) bool {
-	return url == "" || strings.Contains(url, "{{") || n.Side.Graph.Repo.Branch(url, "") != ""
-}
-
-// urlOfRef returns the repo of the source with a ref, or "".
-func urlOfRef(sources []object, ref string) string {
-	for _, s := range sources {
-		if kubefields.NestedString(s, "ref") == ref {
-			return kubefields.NestedString(s, "repoURL")
-		}
-	}
-	return ""
-}
-
-// fixedPart returns a path, or the folder before its first placeholder, variable or wildcard.
-func fixedPart(pattern string) string {
-	if i := strings.IndexAny(pattern, "{$*?["); i >= 0 {
-		pattern = pattern[:strings.LastIndex(pattern[:i], "/")+1]
-	}
-	return path.Join(".", pattern)
-}
-
 // setMay reports whether the applicationsSync policy of a set allows an action: update or delete.
 func setMay(set *Node, action string) bool {
 	policy := kubefields.NestedString(set.Tree, "spec", "syncPolicy", "applicationsSync")
 	return !strings.HasPrefix(policy, "create-") || strings.HasSuffix(policy, action)
-}
-
-// MayReachOtherClusters reports whether the change touches a path that the apps of a set can have, for any cluster.
-func (n *Node) MayReachOtherClusters() bool {
-	scoped := &Node{Declaration: n.Declaration, Side: n.Side}
-	scoped.findScope()
-	return n.Side.Graph.Changes.AnyDeployable() && scoped.HasChangeInScope()
 }

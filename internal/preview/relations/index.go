@@ -36,7 +36,8 @@ type index struct {
 
 	imageUpdaters      func() []imageupdater.Resource
 	losses             func() []loss
-	relabelled         func() []relabelled
+	relabelled         func() []changedNamespace
+	changedRanges      func() []changedNamespace
 	changedProjects    func() map[string]bool
 	changedDefinitions func() map[*graph.Pair][]artifact.GroupKind
 }
@@ -61,6 +62,7 @@ func newIndex(c Change) *index {
 	x.imageUpdaters = sync.OnceValue(x.findImageUpdaters)
 	x.losses = sync.OnceValue(x.findLosses)
 	x.relabelled = sync.OnceValue(x.findRelabelled)
+	x.changedRanges = sync.OnceValue(x.findChangedRanges)
 	x.changedProjects = sync.OnceValue(x.findChangedProjects)
 	x.changedDefinitions = sync.OnceValue(x.findChangedDefinitions)
 	return x

@@ -11,13 +11,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
-// relabelled is a namespace to which an app gives another Pod Security level.
-type relabelled struct {
+// changedNamespace is a namespace to which an app gives other rules for pods, such as another Pod Security level.
+type changedNamespace struct {
 	namespace string
 	by        *graph.Pair
 }
 
-func (x *index) findRelabelled() (found []relabelled) {
+func (x *index) findRelabelled() (found []changedNamespace) {
 	for _, c := range x.Compared {
 		if !c.HasObjects() || c.Pair.After == nil {
 			continue
@@ -25,26 +25,28 @@ func (x *index) findRelabelled() (found []relabelled) {
 		before, after := c.Before.State().Levels(), c.After.State().Levels()
 		for _, namespace := range slices.Sorted(maps.Keys(after)) {
 			if before[namespace] != after[namespace] {
-				found = append(found, relabelled{namespace, c.Pair})
+				found = append(found, changedNamespace{namespace, c.Pair})
 			}
 		}
 	}
 	return found
 }
 
-// forbiddenPods finds the workloads whose new pods Pod Security forbids, because they change or their namespace does.
-func (x *index) forbiddenPods(ctx context.Context, p *graph.Pair) (problems []Problem) {
-	namespaces := map[string]bool{}
-	for _, r := range x.relabelled() {
+// podsToAdmit returns the objects of an app whose admission can change: the edited ones that pass a test, and all those in a changed
+// namespace. It also returns the changed namespaces that concern the app.
+func (x *index) podsToAdmit(
+	ctx context.Context, p *graph.Pair, changed []changedNamespace, matters func(before, after manifest.Object) bool,
+) (workloads []manifest.Object, namespaces map[string]bool) {
+	namespaces = map[string]bool{}
+	for _, r := range changed {
 		isNear := r.by == p || x.areNeighbours(p, r.by)
 		if isNear && x.mayHave(p, r.namespace, "") {
 			namespaces[r.namespace] = true
 		}
 	}
-	var workloads []manifest.Object
 	for _, e := range x.edits(p) {
 		before, after := manifest.Object{ID: e.ID, Tree: e.Before.Tree}, manifest.Object{ID: e.ID, Tree: e.After.Tree, Hook: e.After.Hook}
-		if e.IsSent() && !namespaces[e.ID.Namespace] && podsecurity.MayBreakMore(before, after) {
+		if e.IsSent() && !namespaces[e.ID.Namespace] && matters(before, after) {
 			workloads = append(workloads, after)
 		}
 	}
@@ -55,6 +57,12 @@ func (x *index) forbiddenPods(ctx context.Context, p *graph.Pair) (problems []Pr
 			}
 		}
 	}
+	return workloads, namespaces
+}
+
+// forbiddenPods finds the workloads whose new pods Pod Security forbids, because they change or their namespace does.
+func (x *index) forbiddenPods(ctx context.Context, p *graph.Pair) (problems []Problem) {
+	workloads, namespaces := x.podsToAdmit(ctx, p, x.relabelled(), podsecurity.MayBreakMore)
 	levels := map[string][2]podsecurity.Level{}
 	if own := p.After.App.DestinationNamespace(); namespaces[own] {
 		levels[own] = x.levelsOf(ctx, p, own)

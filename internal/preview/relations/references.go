@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // brokenByLosses finds the references of an app that the change leaves as they are, but whose targets it takes away.
@@ -117,7 +118,7 @@ func (x *index) newReferences(ctx context.Context, p *graph.Pair) (problems []Pr
 				problems = append(problems, x.broken(p, o, r, alike, doubtOfOutside(r, alike)))
 			case hint != "":
 				note := newNote(p, RuleMisspelt, finding.Warning, nameOf(o.ID)+": "+lack(r, alike), hint)
-				note.Note.At = r.At
+				note.Note.At = fieldAtFault(r, alike)
 				note.Note.Tree = o.Tree
 				problems = append(problems, note)
 			case r.Name != "" && !r.OnlyIfEdited && !slices.Contains(unknown, r.String()):
@@ -181,7 +182,16 @@ func (x *index) broken(p *graph.Pair, o manifest.Object, r references.Reference,
 		condition = "" // The condition of a loss is about the assumed Application too, and all risks of its app get one later.
 	}
 	condition = phrase.Join(", ", condition, x.doubtOfUnrendered(p, r))
-	return Problem{Pair: p, Object: o, Risk: newRisk(syncrisk.BrokenReference, r.At, lack(r, alike), x.hint(p, r, alike), condition)}
+	risk := newRisk(syncrisk.BrokenReference, fieldAtFault(r, alike), lack(r, alike), x.hint(p, r, alike), condition)
+	return Problem{Pair: p, Object: o, Risk: risk}
+}
+
+// fieldAtFault returns the field of the key or port if git has the object that a reference names, and else that of the name.
+func fieldAtFault(r references.Reference, alike []references.Offer) values.Path {
+	if r.PartAt != nil && holder(r, alike) != nil && !hasWrongGroup(r, alike) {
+		return r.PartAt
+	}
+	return r.At
 }
 
 // holder returns the offer that a reference names, which lacks the part that it needs, or nil.

@@ -27,6 +27,8 @@ const (
 	RuleUnknownProject   = "project-unknown"
 	RuleUnknownReference = "reference-unknown"
 	RuleMisspelt         = "reference-misspelt"
+	RuleVariableOrder    = "variable-order"
+	RuleTargetPort       = "target-port"
 )
 
 // Change is a change with what its syncs do by themselves.
@@ -37,6 +39,8 @@ type Change struct {
 	Compared []*rendered.Comparison
 	Effects  []syncrisk.Assessment
 	Judge    syncrisk.Judge
+	// IsValidation is true if the compared apps are only taken for new ones, so that the cluster may well have their objects.
+	IsValidation bool
 }
 
 // Problem is a risk or a note of one app, which need not be among the compared ones.
@@ -61,8 +65,8 @@ func Find(ctx context.Context, c Change) []Problem {
 	x := newIndex(c)
 	stages := []stage{
 		(*index).strayApplication, (*index).notPermitted, (*index).sharedObjects, (*index).missingNamespaces, (*index).refusedNamespace,
-		(*index).brokenByDefinitions, (*index).olderVersions, (*index).forbiddenPods, (*index).movedSeals,
-		(*index).brokenByLosses, (*index).newReferences, (*index).updatedImages,
+		(*index).brokenByDefinitions, (*index).olderVersions, (*index).forbiddenPods, (*index).limitedPods, (*index).movedSeals,
+		(*index).brokenByLosses, (*index).newReferences, (*index).lateObjects, (*index).lateVariables, (*index).movedPorts, (*index).updatedImages,
 	}
 	found := make([][]Problem, len(c.Pairs))
 	_ = concurrent.Each(ctx, c.Pairs, func(i int, p *graph.Pair) {

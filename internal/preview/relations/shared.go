@@ -7,6 +7,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/environment"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -77,5 +78,15 @@ func (x *index) sharedWith(ctx context.Context, p, other *graph.Pair, e syncrisk
 	if o.ID.Kind == "Namespace" || isEqual {
 		return []Problem{newNote(p, RuleShared, finding.Info, message, next).about(o)}
 	}
+	if isAdded && !x.IsValidation && !areForOtherEnvironments(p, other) {
+		reason := "the app " + other.Name() + " applies it too, with other content"
+		return []Problem{{Pair: p, Object: o, Risk: newRisk(syncrisk.Conflict, metadataField("name"), reason, next, "")}}
+	}
 	return []Problem{newNote(p, RuleShared, finding.Warning, message+", with other content", next).about(o)}
+}
+
+// areForOtherEnvironments reports whether the roots of two apps name other environments. Each may then have its own Argo CD.
+func areForOtherEnvironments(p, other *graph.Pair) bool {
+	a, b := p.Root().Node(), other.Root().Node()
+	return !environment.NamesAll(a.Name+" "+a.File, b.Name+" "+b.File) || !environment.NamesAll(b.Name+" "+b.File, a.Name+" "+a.File)
 }

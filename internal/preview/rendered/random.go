@@ -49,7 +49,7 @@ func (r Side) RandomFields(ctx context.Context) ([]manifest.Difference, error) {
 
 // reseeded returns the documents of a side with the second seed. Only a source with random output is rendered again.
 func (r Side) reseeded(ctx context.Context) (texts []manifest.Text, err error) {
-	for _, in := range r.Inputs {
+	for _, in := range r.AllInputs() {
 		more, err := in.Reseeded(ctx)
 		if err != nil {
 			return nil, err

@@ -1,26 +1,46 @@
 package result
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
 // FailOn holds the values of --fail-on: the kinds of risk, the results and the severity that block a change.
 type FailOn []string
 
+// The values of --fail-on that are no kind of risk, result or severity.
+const (
+	// NewlyFailed is for an app that the change keeps from rendering, and Unavailable for a changed app whose chart or repo cannot be had.
+	NewlyFailed = "newly-failed"
+	Unavailable = "unavailable"
+	// Harm stands for all that a CI job blocks by default.
+	Harm = "harm"
+)
+
+func harms() FailOn {
+	return FailOn{
+		string(syncrisk.DataLoss), NewlyFailed, string(syncrisk.Refused), string(syncrisk.BrokenReference), string(syncrisk.PodSecurity),
+		string(syncrisk.LimitRange), string(syncrisk.Conflict), Unavailable,
+	}
+}
+
 // FailOnValues returns what --fail-on takes.
 func FailOnValues() []string {
-	var known []string
+	known := []string{Harm}
 	for _, kind := range syncrisk.RiskKinds() {
 		known = append(known, string(kind))
 	}
-	return append(known, string(Failed), string(NotCompared), string(finding.Warning), string(finding.FailOnNever))
+	return append(known, string(Failed), NewlyFailed, Unavailable, string(NotCompared), string(finding.Warning), string(finding.FailOnNever))
 }
 
 // ParseFailOn checks the values of --fail-on. It refuses an empty list, which an unset variable would give, because
@@ -47,7 +67,7 @@ func ParseFailOn(values []string) (FailOn, error) {
 	return failOn, nil
 }
 
-// Found returns the values that apply to a report. A risk counts even if it has a condition.
+// Found returns the values that apply to a report, with those that Harm stands for in its place. A risk counts even if it has a condition.
 func (f FailOn) Found(r *Report) []string {
 	present := map[string]bool{string(finding.Warning): r.Warnings() > 0}
 	for _, app := range r.Apps {
@@ -56,6 +76,10 @@ func (f FailOn) Found(r *Report) []string {
 		}
 		if app.Result == Failed {
 			present[string(Failed)] = true
+			present[NewlyFailed] = present[NewlyFailed] || !app.FailsInBase
+		}
+		if app.IsUnavailable && !app.Untouched {
+			present[Unavailable] = true
 		}
 		risks := slices.Clone(app.Risks)
 		for _, o := range app.Objects {
@@ -69,6 +93,9 @@ func (f FailOn) Found(r *Report) []string {
 			}
 		}
 		for _, risk := range risks {
+			if risk.Kind == syncrisk.DataLoss && app.AcceptedLoss != "" {
+				risk.Kind = syncrisk.Prune
+			}
 			present[string(risk.Kind)] = true
 		}
 	}
@@ -83,5 +110,22 @@ func (f FailOn) Found(r *Report) []string {
 	if present[string(syncrisk.Immutable)] {
 		present[string(syncrisk.Refused)] = true
 	}
+	if slices.Contains(f, Harm) {
+		f = group.Once(slices.Concat(harms(), f))
+	}
 	return slices.DeleteFunc(slices.Clone(f), func(value string) bool { return !present[value] })
 }
+
+// AcceptLosses records the reasons for which a change accepts that some apps lose data. Their risks stay, and fail no gate on data loss.
+func (r *Report) AcceptLosses(accepted []config.AcceptedLoss, detector *secret.Detector) {
+	for i, a := range r.Apps {
+		for _, entry := range accepted {
+			if a.LosesData() && entry.App == cmp.Or(a.LongName, a.Name) {
+				r.Apps[i].AcceptedLoss = detector.Mask(entry.Reason)
+			}
+		}
+	}
+}
+
+// LosesData reports whether the app has a risk of data loss that is not accepted.
+func (a App) LosesData() bool { return (&Report{Apps: []App{a}}).LosesData() }

@@ -80,7 +80,10 @@ func (r *Report) MayBreak() bool {
 
 // breaking returns the risks that break what runs after a sync.
 func breaking() FailOn {
-	return FailOn{string(syncrisk.BrokenReference), string(syncrisk.PodSecurity), string(syncrisk.BreakingCRD), string(syncrisk.LeavesNodes)}
+	return FailOn{
+		string(syncrisk.BrokenReference), string(syncrisk.PodSecurity), string(syncrisk.LimitRange), string(syncrisk.Conflict),
+		string(syncrisk.BreakingCRD), string(syncrisk.LeavesNodes),
+	}
 }
 
 // OnlyImmutable reports whether immutable fields change, and nothing else is lost, refused or broken.
@@ -156,6 +159,8 @@ type App struct {
 	// Risks holds the risks for objects that are unknown, and the refusal of the Application or set itself. Those of a
 	// known object are in Objects.
 	Risks []syncrisk.Risk `json:"risks,omitempty"`
+	// AcceptedLoss is the reason with which the change accepts that the app loses data, in .apl.yaml.
+	AcceptedLoss string `json:"acceptedLoss,omitempty"`
 	// Settings lists the changed fields of the Application itself, apart from its values.
 	Settings []Field  `json:"settings,omitempty"`
 	Values   []Field  `json:"values,omitempty"`
@@ -190,6 +195,10 @@ type App struct {
 	OfOwners []Assumption `json:"-"`
 	// FailsInBase is true if the app does not render without the change, and the change adds no failure to that.
 	FailsInBase bool `json:"-"`
+	// IsRepaired is true if the app renders only with the change.
+	IsRepaired bool `json:"-"`
+	// IsUnavailable is true if the change touches the app, and the work tree names a chart or a repo for it that cannot be had.
+	IsUnavailable bool `json:"-"`
 }
 
 // Overrides counts the values of a custom file by what an upgrade does to them.

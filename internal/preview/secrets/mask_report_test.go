@@ -34,8 +34,8 @@ func TestHideInReportMissesNoText(t *testing.T) {
 			missed = append(missed, strings.Join(path, "."))
 		}
 	})
-	// An annotation in CI needs the real name of its file, which git shows anyway.
-	if diff := cmp.Diff([]string{"Apps.File", "Apps.Findings.File"}, missed); diff != "" {
+	// An annotation in CI needs the real name of its file, which git shows anyway. The reason for a loss is added later.
+	if diff := cmp.Diff([]string{"Apps.File", "Apps.AcceptedLoss", "Apps.Findings.File"}, missed); diff != "" {
 		t.Errorf("the texts that keep a secret (-want +got):\n%s", diff)
 	}
 }

@@ -51,10 +51,10 @@ func (r *Repo) cutRange(ctx context.Context) error {
 	case start == "":
 		return fmt.Errorf("--base %q has no revision before the dots; name the target branch, as in main...HEAD", typed)
 	case end != "" && end != "HEAD" && end != "@":
-		return fmt.Errorf("--base %q ends at %q, but the other side is always the work tree; check out %[2]q, and pass --base %[3]q --merge-base",
+		return fmt.Errorf("--base %q ends at %q, but the other side is always the work tree; check out %[2]q, and pass --base %[3]q",
 			typed, end, start)
 	case !threeDots:
-		return fmt.Errorf("--base %q is a range of commits; pass --base %q, and add --merge-base to compare with the common ancestor", typed, start)
+		return fmt.Errorf("--base %q is a range of commits; pass --base %q", typed, start)
 	}
 	r.options.Base = start
 	r.options.MergeBase = true
@@ -85,7 +85,7 @@ func (r *Repo) mergeBase(ctx context.Context, tip string) (string, error) {
 	case r.own.isShallow(ctx):
 		return "", fmt.Errorf("%q and HEAD have no common ancestor in this shallow clone; run git fetch --unshallow (in CI: fetch-depth: 0)", base)
 	default:
-		return "", fmt.Errorf("%q and HEAD have no common ancestor; check the name, or compare with its files: --base %[1]q without --merge-base", base)
+		return "", fmt.Errorf("%q and HEAD have no common ancestor; check the name, or compare with its files: --base %[1]q --merge-base=false", base)
 	}
 }
 

@@ -41,6 +41,7 @@ type Options struct {
 	Map           map[string]string // folders of clones by URL; the repo's own folder makes the URL this repo
 	Charts, Cache string            // --charts, and the chart cache if it is not the default one
 	Fetch         bool              // allows the network
+	Hosts         Hosts             // limits Fetch, unless it is nil
 	Staged        bool              // reads what git commit would commit, in place of the work tree
 	IndexFile     string            // the GIT_INDEX_FILE of a hook, or ""
 	Helm          helmversion.Major
@@ -178,6 +179,7 @@ func (r *Repo) newStore() *chart.Store {
 	policy := trust.Only(r.trusts)
 	options := []chart.Option{
 		chart.WithTrust(policy), chart.WithGit(gitrepo.NewRemotes(gitrepo.WithRemotesTrust(policy))), chart.WithCache(r.CacheDir()),
+		chart.WithHosts(r.mayContact),
 		chart.WithFolder(cmp.Or(r.options.Charts, filepath.Join(r.temp, "none"))),
 		chart.WithFolderAt(func(_ context.Context, folder string) string { return folder }),
 	}

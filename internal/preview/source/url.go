@@ -82,9 +82,7 @@ func audience(url string) string {
 func (r *Repo) Trust(urls ...string) {
 	for _, url := range urls {
 		r.trusted.Store(audience(url), true)
-		if !strings.Contains(url, "://") && !strings.Contains(url, "@") { // Argo CD names a registry without a scheme
-			r.trusted.Store(audience("oci://"+url), true)
-		}
+		r.trusted.Store(audience(withScheme(url)), true)
 	}
 }
 

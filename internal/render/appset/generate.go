@@ -156,8 +156,9 @@ func (g *generation) application(template, params object, namespace string) (*ar
 	if err != nil {
 		return nil, fmt.Errorf("spec.templatePatch: %w", err)
 	}
-	if len(validation.IsDNS1123Subdomain(kubefields.NestedString(app, "metadata", "name"))) > 0 {
-		return nil, errors.New("spec.template.metadata.name: the result is not a valid name; check its parameters")
+	if name := kubefields.NestedString(app, "metadata", "name"); len(validation.IsDNS1123Subdomain(name)) > 0 {
+		const longest = 80
+		return nil, fmt.Errorf("spec.template.metadata.name: %q is not a valid name; use only lower-case letters, digits, dashes and dots", phrase.Cut(name, longest))
 	}
 	fixed := object{"apiVersion": argocd.APIVersion, "kind": argocd.Kind, "metadata": object{"namespace": namespace}}
 	return argocd.New(values.Merge(app, fixed))

@@ -99,7 +99,7 @@ func TestGenerateQuotesNoValue(t *testing.T) {
 		"Environment": {withTemplate(`{{ env "HOME" }}`), `function "env" not defined`},
 		"Network":     {withTemplate(`{{ if false }}{{ getHostByName "" }}{{ end }}`), `function "getHostByName" not defined`},
 		"Patch":       {withTemplate("") + `, templatePatch: "a: *{{ .secret }}"`, "spec.templatePatch: invalid YAML"},
-		"Name":        {`generators: [{list: {elements: [{a: hunter2}]}}], template: {metadata: {name: "{{a}}!"}}`, "not a valid name"},
+		"Name":        {`generators: [{list: {elements: [{a: back_office, b: hunter2}]}}], template: {metadata: {name: "{{a}}"}}`, `"back_office" is not a valid name`},
 		"Element":     {`generators: [{list: {elements: [{a: [hunter2]}]}}]`, "list.elements[0].a"},
 		"Elements":    {`generators: [{list: {elements: [hunter2]}}]`, "list.elements"},
 		"File":        {`generators: [{git: {files: [{path: broken.yaml}]}}]`, "broken.yaml: invalid YAML"},

@@ -23,10 +23,6 @@ func (helm3) MergeDefaults(c *chart.Chart) (map[string]any, error) {
 	return chartutil.MergeValues(c, nil)
 }
 
-func (helm3) Coalesce(c *chart.Chart, user map[string]any) (map[string]any, error) {
-	return chartutil.CoalesceValues(c, user)
-}
-
 func (helm3) Validate(c *chart.Chart, coalesced map[string]any) error {
 	return chartutil.ValidateAgainstSchema(c, coalesced)
 }

@@ -31,13 +31,14 @@ func worstEffect(apps []result.App) string {
 		riskWords(apps, syncrisk.DataLoss),
 		appWordsWithCause(apps, isNewFailure, "Breaks the rendering of "),
 		riskWords(apps, syncrisk.Refused, syncrisk.Immutable, syncrisk.BrokenReference),
-		riskWords(apps, syncrisk.PodSecurity, syncrisk.BreakingCRD, syncrisk.LeavesNodes),
+		riskWords(apps, syncrisk.PodSecurity, syncrisk.LimitRange, syncrisk.Conflict, syncrisk.BreakingCRD, syncrisk.LeavesNodes),
 		appWordsWithCause(apps, isFailure, "Does not repair the rendering of "),
 		findingWords(apps, "Error", isError),
 		findingWords(apps, "Warning", mayFail),
 		appWords(apps, func(a result.App) bool { return a.Result == result.Removed }, "Removes the app "),
 		riskWords(apps, syncrisk.Prune),
 		appWords(apps, func(a result.App) bool { return a.Result == result.Added }, "Adds the app "),
+		appWords(apps, func(a result.App) bool { return a.IsRepaired }, "Repairs the rendering of "),
 		unknownWords(apps),
 		riskWords(apps, syncrisk.Image, syncrisk.Restart),
 		objectWords(apps),
@@ -210,7 +211,7 @@ func (e effect) cause() string {
 	switch e.Kind {
 	case syncrisk.Immutable:
 		return "an immutable field changes"
-	case syncrisk.Refused, syncrisk.BrokenReference:
+	case syncrisk.Refused, syncrisk.BrokenReference, syncrisk.LimitRange, syncrisk.Conflict:
 		return e.Reason
 	}
 	return ""
@@ -235,6 +236,10 @@ func (e effect) predicate() (verb, rest string) {
 		return "break", "a reference of " + subject
 	case syncrisk.PodSecurity:
 		return "give", subject + " pods that Pod Security forbids"
+	case syncrisk.LimitRange:
+		return "give", subject + " pods that are not admitted"
+	case syncrisk.Conflict:
+		return "make", "two apps overwrite " + subject
 	case syncrisk.BreakingCRD:
 		return "make", "a breaking change to " + subject
 	case syncrisk.LeavesNodes:

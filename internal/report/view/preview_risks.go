@@ -32,6 +32,8 @@ func riskKinds() []riskKind {
 		{syncrisk.Immutable, "object", "with an immutable change", "THE SYNC WILL FAIL ON AN IMMUTABLE FIELD", true},
 		{syncrisk.BrokenReference, "object", "with a broken reference", "BROKEN REFERENCES", true},
 		{syncrisk.PodSecurity, "workload", "with forbidden pods", "POD SECURITY FORBIDS THE NEW PODS", true},
+		{syncrisk.LimitRange, "workload", "outside a LimitRange", "A LIMITRANGE REFUSES THE NEW PODS", true},
+		{syncrisk.Conflict, "object", "in two apps", "TWO APPS OVERWRITE EACH OTHER", true},
 		{syncrisk.BreakingCRD, "CRD", "with a breaking change", "BREAKING CRD CHANGES", true},
 		{syncrisk.LeavesNodes, "DaemonSet", "on fewer nodes", "DAEMONSETS ON FEWER NODES", true},
 		{syncrisk.Prune, "object", "pruned", "PRUNED", false},
@@ -107,7 +109,7 @@ func (kind riskKind) counts(list []risk) (parts []string) {
 	switch kind.RiskKind {
 	case syncrisk.Image:
 		count = len(report.Distinct(list, func(r risk) string { return strings.SplitN(r.detail, "; ", 2)[0] }))
-	case syncrisk.Refused, syncrisk.Immutable, syncrisk.BrokenReference: // An object has a risk for each reason.
+	case syncrisk.Refused, syncrisk.Immutable, syncrisk.BrokenReference, syncrisk.Conflict: // An object has a risk for each reason.
 		count = len(report.Distinct(list, func(r risk) string { return r.app + "\n" + r.object }))
 	}
 	unknown := len(group.Where(list, func(r risk) bool { return r.object == "" }))

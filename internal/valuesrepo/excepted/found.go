@@ -39,7 +39,7 @@ func find(detector *secret.Detector, text []byte, object string) (all []found) {
 			all = append(all, found{hit, prefix + hit.Place(), valueOf(detector, tree, hit)})
 		}
 		omitted.OtherComments(doc, func(_ int, comment string) {
-			for _, hit := range detector.ScanText(comment) {
+			for _, hit := range detector.ScanComment(comment) {
 				all = append(all, found{hit, prefix + hit.Place(), comment})
 			}
 		})

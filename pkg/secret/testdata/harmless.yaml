@@ -63,3 +63,7 @@
 - <property name="password" value="${db.password}"/>
 - $password = getenv('PW');
 - {existingSecret: {name: db, password: password}}
+- arn:aws:secretsmanager:eu-central-1:123456789012:secret:prod/shop/db-Ab3xYz
+- "key: arn:aws-us-gov:secretsmanager:us-gov-west-1:123456789012:secret:rds!db-7c1f-Qw9eRt:password::"
+- "key: projects/123456789012/secrets/shop-db-2/versions/7"
+- "url: https://shop-kv.vault.azure.net/secrets/db-password"

@@ -128,7 +128,8 @@ rules:
     `helm dependency build` fails as Argo CD runs it: the lock file is out of sync, `.helmignore` hides the packages,
     or a lock file is used with `http://` or `requirements.yaml`. Or two subcharts fit one dependency's range, and
     Helm picks one at random. Or `charts/` holds another version than the chart asks for: Argo CD fetches nothing while
-    `charts/` has a chart of each name, so Helm renders that copy, without the dependency's alias.
+    `charts/` has a chart of each name, so Helm renders that copy, without the dependency's alias. Kustomize too renders the
+    copy of a chart in git, whatever version its entry in `helmCharts` names.
   fix: >-
     Run `helm dependency update` and commit the lock file, and `charts/` if git has it. Give aliases of one chart ranges that do not overlap.
   example: |-
@@ -140,7 +141,7 @@ rules:
   cause: >-
     The Application's chart is not in `--charts` or the cache, or its source has no such path, version, branch or tag.
     `validate` also reports a chart that Helm cannot load. The values are not checked, and Argo CD may not find the
-    chart either.
+    chart either. It is a warning if `validate` takes the chart for a range or a branch from the cache, since that may be out of date.
 
 
     In the webhook, the chart version is not published, or no Application names a chart. Depending on its policy, the
@@ -737,7 +738,10 @@ rules:
     Helm. No command edits or replaces it.
 
 
-    Warnings: a duplicate key (the first is lost with everything below it), a second document, syntax that only Helm's
+    A duplicate key is an error if a value below the first is lost.
+
+
+    Warnings: any other duplicate key, a second document, syntax that only Helm's
     parser accepts, a key that Helm converts (`on` to `true`, `1.10` to `1.1`), pasted non-breaking spaces or curly
     quotes in place of YAML syntax, and comments or quotes that cannot be preserved.
 

@@ -226,7 +226,8 @@ rules:
   meaning: two apps apply the same object
   cause: >-
     With `--base`: the change adds an object that another app has too. Each sync then takes it from the other app, and
-    either can prune it. It is a note if both have the same content, or if the object is a namespace.
+    either can prune it. It is a note if both have the same content, or if the object is a namespace. An added object with other
+    content is the risk `object-conflict`, unless the roots of the two apps name other environments.
   fix: Keep the object in one app, or give it another name.
   example: |-
     kubectl apl diff --base main -o wide
@@ -438,6 +439,41 @@ rules:
   example: |-
     secretKeyRef:
       name: db-logn   # the Secret is db-login
+
+- id: variable-order
+  severity: warning
+  class: futile
+  meaning: a variable refers to one that comes after it
+  cause: >-
+    Kubernetes expands `$(NAME)` only if NAME comes earlier in the list, or from `envFrom`. Kustomize puts the items of a patch first.
+    If the reference has worked before the change, this is the risk `broken-reference`.
+  fix: Put NAME first. In a patch, list it above the variable that uses it. To keep the text, write `$$(NAME)`.
+  example: |-
+    - {name: DB_URL, value: "postgres://$(DB_HOST)/shop"}
+    - {name: DB_HOST, value: db}
+
+- id: target-port
+  severity: warning
+  class: notice
+  meaning: a Service sends to a port that its pods have lost
+  cause: >-
+    With `--base`: a numeric `targetPort` has been a `containerPort` of the selected pods, and the change moves only one of the two.
+    A container can listen on a port that it does not declare, so this is no risk.
+  fix: Change both ports, or let the Service name the port.
+  example: |-
+    targetPort: 8080   # the container now has containerPort: 9090
+
+- id: password-random
+  severity: warning
+  class: futile
+  meaning: each sync replaces a password
+  cause: >-
+    A chart makes the data of a Secret at random. It may keep the old value with `lookup`, but that finds nothing in Argo CD.
+    Certificates are not reported.
+  fix: >-
+    Give the chart an existing Secret. Or list the Secret's `/data` under `ignoreDifferences`, and add the sync option `RespectIgnoreDifferences=true`.
+  example: |-
+    password: {{ randAlphaNum 24 | b64enc }}
 
 - id: reference-unknown
   severity: info

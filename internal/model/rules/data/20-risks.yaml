@@ -41,6 +41,8 @@ rules:
   meaning: an object refers to one that will be missing
   cause: >-
     The change removes or renames a Secret, a key, a Service or a port that another object uses. Or a Service selects no pods any more.
+    Or the pods of a hook or of an early wave need an object that their own sync creates later, or a variable comes to stand before
+    one that it refers to.
   fix: >-
     Change the reference too, or keep the object.
   example: |-
@@ -56,6 +58,29 @@ rules:
     Change the pod, or the label `pod-security.kubernetes.io/enforce` of the namespace.
   example: |-
     securityContext: {privileged: true}
+
+- id: limit-range
+  severity: warning
+  class: futile
+  meaning: a LimitRange refuses the new pods
+  cause: >-
+    The sync succeeds, but a LimitRange in git admits no new pod of the workload. An amount is outside its bounds, or a request
+    is above its default limit.
+  fix: >-
+    Change the resources of the container, or the LimitRange.
+  example: |-
+    resources: {limits: {memory: 2Gi}}   # the LimitRange has max: {memory: 1Gi}
+
+- id: object-conflict
+  severity: warning
+  class: notice
+  meaning: two apps overwrite each other's object
+  cause: >-
+    The change makes an app apply an object that another app of the same Argo CD applies with other content.
+  fix: >-
+    Keep the object in one app, or give it another name or namespace.
+  example: |-
+    namespace: shop   # in the overlays of staging and of the canary
 
 - id: breaking-crd
   severity: warning
