@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -44,6 +45,22 @@ func keepStringData(secret, before map[string]any) {
 	secret["stringData"] = kept
 }
 
+// withStoredSource returns the manifest of a claim with the data source that it has dropped, if the API server keeps that.
+// The server fills in dataSource and dataSourceRef from each other, and an apply removes only what the earlier manifest had.
+func withStoredSource(before, manifest map[string]any) map[string]any {
+	sourcesOf := func(claim map[string]any) []string {
+		return group.Where([]string{"dataSource", "dataSourceRef"}, func(key string) bool { return kubefields.Nested[any](claim, "spec", key) != nil })
+	}
+	had, spec := sourcesOf(before), maps.Clone(kubefields.NestedMap(manifest, "spec"))
+	if manifest["kind"] != "PersistentVolumeClaim" || spec == nil || len(had) != 1 || len(sourcesOf(manifest)) > 0 {
+		return manifest
+	}
+	spec[had[0]] = kubefields.Nested[any](before, "spec", had[0])
+	claim := maps.Clone(manifest)
+	claim["spec"] = spec
+	return claim
+}
+
 // withoutEmptied returns a copy of a part of a manifest, in which each newly emptied map is null. Server-side apply removes
 // such a map, unless it is atomic. before is the same part of the earlier manifest. List items are paired by their index.
 func withoutEmptied(before, value any) any {
@@ -69,7 +86,7 @@ func withoutEmptied(before, value any) any {
 }
 
 // keepDefaults returns a copy of the manifest with the live object's defaults added. A live field counts as a default if
-// neither this manifest nor the earlier one sets it. Lists are not searched for defaults.
+// neither this manifest nor the earlier one sets it. Of the lists, only those of containers are searched for defaults.
 func keepDefaults(live, before, manifest map[string]any, serverSide bool) map[string]any {
 	out := map[string]any{}
 	maps.Copy(out, manifest)
@@ -86,6 +103,22 @@ func keepDefaults(live, before, manifest map[string]any, serverSide bool) map[st
 			out[key] = liveValue
 		} else if isMap {
 			out[key] = keepDefaults(kubefields.NestedMap(live, key), kubefields.NestedMap(before, key), child, serverSide)
+		} else if containers, isList := value.([]any); isList && (key == "containers" || key == "initContainers") {
+			out[key] = keepContainerDefaults(liveValue, before[key], containers, serverSide)
+		}
+	}
+	return out
+}
+
+// keepContainerDefaults is keepDefaults for each container that has kept its name and place. The default of imagePullPolicy
+// follows the tag of the image. A Pod may change its image, but not that field.
+func keepContainerDefaults(live, before any, containers []any, serverSide bool) []any {
+	stored, earlier := kubefields.Nested[[]any](live), kubefields.Nested[[]any](before)
+	out := slices.Clone(containers)
+	for i := range min(len(stored), len(earlier), len(out)) {
+		container, isMap := out[i].(map[string]any)
+		if isMap && kubefields.NestedString(container, "name") == kubefields.NestedString(earlier[i], "name") {
+			out[i] = keepDefaults(kubefields.NestedMap(stored[i]), kubefields.NestedMap(earlier[i]), container, serverSide)
 		}
 	}
 	return out

@@ -94,6 +94,7 @@ func (k builtInKind) update(before, manifest map[string]any) field.ErrorList {
 
 // merged returns the manifest as the merge with the earlier one leaves it.
 func (k builtInKind) merged(before, manifest map[string]any) map[string]any {
+	manifest = withStoredSource(before, manifest)
 	if k.serverSide {
 		return kubefields.NestedMap(withoutEmptied(before, manifest))
 	}

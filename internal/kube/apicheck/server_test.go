@@ -20,6 +20,20 @@ func claimTemplate(head, size string) string {
 	return "volumeClaimTemplates: [{" + head + "metadata: {name: a}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: " + size + "}}}}]"
 }
 
+// restored returns a claim that names a snapshot in each of the fields.
+func restored(snapshot string, fields ...string) string {
+	spec := "accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}"
+	for _, field := range fields {
+		spec += ", " + field + ": {apiGroup: snapshot.storage.k8s.io, kind: VolumeSnapshot, name: " + snapshot + "}"
+	}
+	return "apiVersion: v1, kind: PersistentVolumeClaim, " + named + "spec: {" + spec + "}"
+}
+
+// barePod returns a Pod whose container and init container have the image.
+func barePod(image string) string {
+	return "apiVersion: v1, kind: Pod, " + named + "spec: {containers: [{name: a, image: " + image + "}], initContainers: [{name: b, image: " + image + "}]}"
+}
+
 // labelled returns a Namespace with one label of Pod Security.
 func labelled(label string) string {
 	return "apiVersion: v1, kind: Namespace, metadata: {name: NAME, labels: {pod-security.kubernetes.io/" + label + "}}"
@@ -100,6 +114,13 @@ func TestDryRun(t *testing.T) {
 			workload("StatefulSet", claimTemplate("", "1Gi"), ""),
 			workload("StatefulSet", claimTemplate("apiVersion: v1, kind: PersistentVolumeClaim, ", "1024Mi"), ""), "",
 		},
+		"NoSource":    {restored("a", "dataSource"), restored("a"), ""},
+		"NoSourceRef": {restored("a", "dataSourceRef"), restored("a"), ""},
+		"SourceToRef": {restored("a", "dataSource"), restored("a", "dataSourceRef"), ""},
+		"NoSources":   {restored("a", "dataSource", "dataSourceRef"), restored("a"), "immutable spec"},
+		"OtherSource": {restored("a", "dataSource"), restored("b", "dataSource"), "immutable spec.dataSource.name"},
+		"PodToLatest": {barePod("a:1"), barePod("a:latest"), ""},
+		"PodToPinned": {barePod("a"), barePod("a:1"), ""},
 		"DaemonImage": {workload("DaemonSet", "", ""), workload("DaemonSet", "", "args: [a]"), ""},
 		"NFSServer":   {volume("a"), volume("b"), "immutable spec.nfs.server"},
 		"ToHeadless":  {service + "spec: {ports: [{port: 1}]}", service + "spec: {clusterIP: None, ports: [{port: 1}]}", "immutable spec.clusterIP"},
