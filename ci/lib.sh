@@ -107,7 +107,7 @@ compare() (
 	case "$APL_ARGS $APL_DIFF_ARGS" in *--fail-on*) ;; *) APL_FAIL_ON=${APL_FAIL_ON:-harm} ;; esac
 	[ -z "$APL_FAIL_ON" ] || set -- "--fail-on=$APL_FAIL_ON" "$@"
 	if forks_at_base "$branch"; then
-		set -- "--base=$branch" "$@"
+		set -- "--base=$branch" --merge-base "$@"
 	elif [ "$(in_clone rev-parse --quiet --verify "$branch")" = "$base" ]; then # The clone lacks the history between the two.
 		set -- "--base=$branch" --merge-base=false "$@"
 	else

@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -64,7 +65,7 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 		return err
 	}
 	o.streams.busy(ctx, "previewing")
-	p, err := o.openPreview(ctx, source.Open)
+	p, err := o.openPreview(ctx, o.openWithBase)
 	if err != nil {
 		return err
 	}
@@ -85,6 +86,19 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 	result.Hide(o.hiddenInBase(p.repo))
 	result.AcceptLosses(o.newlyAcceptedLosses(p.repo), p.request.Detector)
 	return o.finishPreview(result, p.repo.Root, failOn)
+}
+
+// openWithBase is source.Open. An unchanged checkout of an earlier commit of the revision has nothing to merge, so by default it is
+// compared with the revision itself.
+func (o *diffOptions) openWithBase(ctx context.Context, options source.Options) (*source.Repo, error) {
+	repo, err := source.Open(ctx, options)
+	asksForMergeBase := o.cmd.Flags().Changed("merge-base") || strings.Contains(options.Base, "...")
+	if err != nil || asksForMergeBase || !repo.IsAtEarlierCommit(ctx) || len(changeset.New(repo).Paths) > 0 {
+		return repo, err
+	}
+	repo.Close()
+	options.MergeBase = false
+	return source.Open(ctx, options)
 }
 
 // appsOfObjects is repoOptions.appsOfObjects with the flags of a preview.

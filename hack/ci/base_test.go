@@ -15,7 +15,7 @@ func TestActionNamesTheTargetBranch(t *testing.T) {
 	outer := newMachine(t)
 	values, _ := outer.platform()
 	pr := outer.propose(values, files{custom: "config:\n  motto: one\n"})
-	const named = "--base=origin/main --fail-on=harm -o"
+	const named = "--base=origin/main --merge-base --fail-on=harm -o"
 	for name, c := range map[string]struct {
 		commit string
 		depth  int

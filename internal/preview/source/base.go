@@ -89,6 +89,15 @@ func (r *Repo) mergeBase(ctx context.Context, tip string) (string, error) {
 	}
 }
 
+// IsAtEarlierCommit reports whether HEAD is on no branch, and is an ancestor of the revision that Options.Base names.
+func (r *Repo) IsAtEarlierCommit(ctx context.Context) bool {
+	if r.Commit == r.own.commit(ctx, r.options.Base) || r.Commit != r.own.commit(ctx, "HEAD") {
+		return false
+	}
+	branch, _ := r.own.git.Line(ctx, "symbolic-ref", "--quiet", "HEAD") // It fails if HEAD is detached.
+	return branch == ""
+}
+
 // behind returns nil if the work tree has all the commits that lead to tip.
 func (r *Repo) behind(ctx context.Context, tip string) (*Behind, error) {
 	args := slices.Concat([]string{"rev-list", "--count", tip, "--not"}, r.own.heads(ctx), []string{"--"})

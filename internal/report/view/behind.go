@@ -16,6 +16,6 @@ func Behind(p *result.Report) string {
 		return fmt.Sprintf("This shallow clone cannot tell whether the work tree is behind %s, whose newer changes would show as undone. "+
 			"Run git fetch --unshallow.", p.Behind.Revision)
 	}
-	return fmt.Sprintf("The work tree is %s behind %s, whose newer changes show as undone. Leave out --merge-base=false to see what a merge would do.",
+	return fmt.Sprintf("The work tree is %s behind %s, whose newer changes show as undone. Pass --merge-base to see what a merge would do.",
 		finding.Count(p.Behind.Commits, "commit"), p.Behind.Revision)
 }
