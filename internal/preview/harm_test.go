@@ -215,3 +215,14 @@ func TestAssumedJsonnet(t *testing.T) {
 		"an argument":   {change: files{"db/main.jsonnet": "function(password='xxx')\n" + login}, want: "not-compared object-suspect"},
 	})
 }
+
+func TestFolderThatNoAppReads(t *testing.T) {
+	const namespace = "{apiVersion: v1, kind: Namespace, metadata: {name: tools}}\n"
+	removing := func(file, want string) harmCase {
+		return harmCase{base: files{file: namespace}, change: files{file: previewtest.Removed}, want: want}
+	}
+	runHarmCases(t, plainApp(), map[string]harmCase{
+		"an app outside git may have it": removing("tools/all.yaml", "data-loss not-compared"),
+		"Flux has it":                    removing("flux-system/gotk-components.yaml", ""),
+	})
+}

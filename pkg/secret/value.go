@@ -40,6 +40,8 @@ var (
 	// dummyForm matches the words that people give to a client that demands a key, although its server needs none.
 	dummyForm = lazy(`(?i)^(sk-)?(dummy|fake|unused|ignored|empty|placeholder|n/a|not[-_ ]?(used|needed|required|set)|` +
 		`not[-_ ]a[-_ ](secret|key)|no[-_ ]key([-_ ](needed|required))?)([-_ ]?(api[-_ ]?)?(key|token|secret|password|value))?$`)
+	// lifetimeForm matches how long a token lasts, in words.
+	lifetimeForm = lazy(`^(\d{1,4} (second|minute|hour|day|week|month|year)s?( and |$))+$`)
 	// exampleForm matches the words of which people make an example of a secret.
 	exampleForm = lazy(`(?i)passw|secret|token|(^|[-_]|api)key|example|sample|change|your`)
 	// pemForm matches a PEM block around one short line, as found in documentation.
@@ -72,7 +74,7 @@ var (
 // classify returns the verdict for a value where a secret is expected. URLs count as clean; other rules check them.
 func classify(s string) verdict {
 	s = strings.TrimSpace(s)
-	if isTrivial(s) || isFile(s) || urlForm().MatchString(s) {
+	if isTrivial(s) || isFile(s) || urlForm().MatchString(s) || lifetimeForm().MatchString(s) {
 		return clean
 	}
 	return checkPayload(s)

@@ -99,6 +99,12 @@ func IsInToolFolder(name string) bool {
 	return strings.Contains("/"+name, "/.") && toolFolder.MatchString(name) // The pattern alone is slow.
 }
 
+// IsBootstrapOfFlux reports whether a file is in the folder that flux bootstrap writes, and that Flux itself applies.
+func IsBootstrapOfFlux(tree *source.Tree, name string) bool {
+	dir := path.Dir(name)
+	return path.Base(dir) == "flux-system" && Has(tree, path.Join(dir, "gotk-components.yaml"))
+}
+
 // HasManifests reports whether a tree has a chart, a kustomization or a manifest, which Applications elsewhere may deploy.
 func HasManifests(tree *source.Tree) bool {
 	return slices.ContainsFunc(tree.Paths(), func(name string) bool {

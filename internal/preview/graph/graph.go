@@ -86,10 +86,11 @@ func New(repo *source.Repo, changed *changeset.Changes, loader *render.Loader, o
 	return g
 }
 
-// Ignores reports whether .apl.yaml keeps a file from being listed as unowned, or the file is part of a recording.
+// Ignores reports whether .apl.yaml keeps a file from being listed as unowned, or the file is part of a recording or of Flux.
 func (g *Graph) Ignores(name string) bool {
 	isRecorded := facts.IsRecorded(g.Base.Tree, name) || facts.IsRecorded(g.Work.Tree, name)
-	return isRecorded || (g.Ignored != nil && g.Ignored(name))
+	isOfFlux := changeset.IsBootstrapOfFlux(g.Base.Tree, name) || changeset.IsBootstrapOfFlux(g.Work.Tree, name)
+	return isRecorded || isOfFlux || (g.Ignored != nil && g.Ignored(name))
 }
 
 // operatorDeletes reports whether apl-operator deletes a node's Application. It adds the resources finalizer first.

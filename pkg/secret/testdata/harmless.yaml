@@ -67,3 +67,4 @@
 - "key: arn:aws-us-gov:secretsmanager:us-gov-west-1:123456789012:secret:rds!db-7c1f-Qw9eRt:password::"
 - "key: projects/123456789012/secrets/shop-db-2/versions/7"
 - "url: https://shop-kv.vault.azure.net/secrets/db-password"
+- {lifespans: {access_token: 1 hour, refresh_token: 1 hour and 30 minutes}}
