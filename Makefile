@@ -325,6 +325,7 @@ check-fmt: ## Fail when a file is not gofmt-ed
 .PHONY: vet
 vet: ## Run go vet on what the linter does not see
 	$(GO) vet -tags apiserver ./internal/test/e2e
+	$(GO) vet -tags e2e ./internal/test/e2e
 
 .PHONY: lint
 lint: $(GOLANGCI) ## Run golangci-lint, built on first use

@@ -189,3 +189,25 @@ func (u *unattended) record(resource dynamic.ResourceInterface, options metav1.L
 func appSettings(name, spec string) string {
 	return "kind: AplApp\nmetadata: {name: " + name + "}\nspec: {" + spec + "}\n"
 }
+
+// apl runs kubectl apl in a current clone, and returns its exit code and output as one text.
+func (u *unattended) apl(arguments string) string {
+	command := u.command("cd values; git pull -q; kubectl-apl " + arguments)
+	out, _ := command.CombinedOutput()
+	return fmt.Sprintf("exit %d: %s", command.ProcessState.ExitCode(), out)
+}
+
+// aplSays waits until a command exits with a code, and prints the given texts.
+func (u *unattended) aplSays(arguments string, code int, texts ...string) {
+	u.t.Helper()
+	var out string
+	u.eventually(func() error {
+		out = u.apl(arguments)
+		err := contains(out, fmt.Sprintf("exit %d: ", code))
+		for _, text := range texts {
+			err = errors.Join(err, contains(out, text))
+		}
+		return err
+	})
+	u.t.Logf("$ kubectl-apl %s\n%s", arguments, out)
+}
