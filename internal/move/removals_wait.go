@@ -37,19 +37,7 @@ func (r *run) awaitRemovals(ctx context.Context, client *cluster.Client, push ro
 	if len(handed) > 0 && r.Now().Before(deadline) {
 		waited = rootapp.AwaitApps(ctx, push, awaited.Names, deadline.Sub(r.Now()), r.Progress)
 	}
-	var remaining livefields.Remaining
-	_, err := steps.Wait(ctx, min(deadline.Sub(r.Now()), lookTime), func() (bool, error) {
-		applications, err := client.Applications(ctx, cluster.ListOptions{Namespace: r.Namespace})
-		if err != nil {
-			return true, err
-		}
-		remaining, err = livefields.FindRemaining(ctx, client, applications, awaited.Removals)
-		if waited != nil || remaining.Leaving.Cause() == "" {
-			return true, err
-		}
-		r.Progress(rootapp.Waiting+remaining.Leaving.Cause(), 0, 0)
-		return false, err
-	})
+	remaining, err := r.awaitLeaving(ctx, client, awaited.Removals, min(deadline.Sub(r.Now()), lookTime), waited != nil)
 	if err != nil {
 		return errors.Join(waited, fmt.Errorf("look for what the overrides remove: %w", err))
 	}
@@ -57,6 +45,30 @@ func (r *run) awaitRemovals(ctx context.Context, client *cluster.Client, push ro
 		r.Warn("%s", notice)
 	}
 	return endOfWait(waited, notHanded, remaining)
+}
+
+// awaitLeaving returns what remains of some removals, once Argo CD has nothing left to remove or the time is up. It looks only
+// once if the wait for the apps has failed.
+func (r *run) awaitLeaving(
+	ctx context.Context, client *cluster.Client, removals map[string]livefields.Removals, timeout time.Duration, hasFailed bool,
+) (remaining livefields.Remaining, _ error) {
+	checker, err := livefields.NewChecker(ctx, client, r.Namespace)
+	if err != nil {
+		return remaining, err
+	}
+	_, err = steps.Wait(ctx, timeout, func() (bool, error) {
+		applications, err := client.Applications(ctx, cluster.ListOptions{Namespace: r.Namespace})
+		if err != nil {
+			return true, err
+		}
+		remaining, err = checker.FindRemaining(ctx, applications, removals)
+		if hasFailed || remaining.Leaving.Cause() == "" {
+			return true, err
+		}
+		r.Progress(rootapp.Waiting+remaining.Leaving.Cause(), 0, 0)
+		return false, err
+	})
+	return remaining, err
 }
 
 // endOfWait returns the error of a wait, given the errors of the wait for the apps and of the hand-over. It advises no patch

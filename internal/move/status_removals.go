@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/livefields"
@@ -36,9 +37,16 @@ func AddKeptFields(ctx context.Context, deps Deps, request StatusRequest) error 
 		return err
 	}
 	review := &reviewer{run: r, helm: request.Helm}
+	checker := sync.OnceValues(func() (*livefields.Checker, error) { // Most clusters have no removal.
+		client, err := r.Cluster()
+		if err != nil {
+			return nil, err
+		}
+		return livefields.NewChecker(ctx, client, r.Namespace)
+	})
 	for i := range request.Report.Apps {
 		entry := &request.Report.Apps[i]
-		remaining, err := review.remainingOf(ctx, entry, request.Applications)
+		remaining, err := review.remainingOf(ctx, entry, request.Applications, checker)
 		if ctx.Err() != nil || errors.Is(err, cluster.ErrUnreachable) {
 			return errors.Join(err, ctx.Err())
 		}
@@ -54,7 +62,9 @@ func AddKeptFields(ctx context.Context, deps Deps, request StatusRequest) error 
 }
 
 // remainingOf checks one app at the commit that Argo CD has last compared. It skips an app that has another step to take first.
-func (r *reviewer) remainingOf(ctx context.Context, entry *status.App, applications []*argocd.Application) (none livefields.Remaining, _ error) {
+func (r *reviewer) remainingOf(
+	ctx context.Context, entry *status.App, applications []*argocd.Application, getChecker func() (*livefields.Checker, error),
+) (none livefields.Remaining, _ error) {
 	application, exists := argocd.Find(applications, entry.Application)
 	reason := controllerstatus.Reason(entry.Reason)
 	mayComeFromRemoval := reason == controllerstatus.Refused || reason == status.CodeAutoSyncOff
@@ -70,11 +80,11 @@ func (r *reviewer) remainingOf(ctx context.Context, entry *status.App, applicati
 	if err != nil || len(removals.Objects) == 0 {
 		return none, err
 	}
-	client, err := r.Cluster()
+	checker, err := getChecker()
 	if err != nil {
 		return none, err
 	}
-	return livefields.FindRemaining(ctx, client, applications, map[string]livefields.Removals{application.Name(): removals})
+	return checker.FindRemaining(ctx, applications, map[string]livefields.Removals{application.Name(): removals})
 }
 
 // addRemaining gives an app the step that removes what remains. That is no patch by hand if a hand-over is enough, whether or not

@@ -36,8 +36,15 @@ func HandOver(ctx context.Context, client *cluster.Client, namespace string, rem
 	for _, a := range applications {
 		failed = errors.Join(failed, endTakeover(ctx, client, a))
 	}
+	if len(removals) == 0 || len(applications) == 0 {
+		return nil, failed
+	}
+	checker, err := NewChecker(ctx, client, namespace)
+	if err != nil {
+		return nil, errors.Join(failed, err)
+	}
 	handed = map[string]string{}
-	checks, err := checksOf(ctx, client, applications, removals)
+	checks, err := checker.checksOf(applications, removals)
 	for _, check := range checks {
 		what, err := check.handOver(ctx)
 		if err != nil {

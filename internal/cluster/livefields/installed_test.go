@@ -135,7 +135,9 @@ func (r release) remaining(removals ...livefields.Removal) livefields.Remaining 
 	r.t.Helper()
 	applications, err := r.client.Applications(r.t.Context(), cluster.ListOptions{Namespace: "argocd"})
 	r.check(err)
-	remaining, err := livefields.FindRemaining(r.t.Context(), r.client, applications, map[string]livefields.Removals{r.namespace: {Objects: removals}})
+	checker, err := livefields.NewChecker(r.t.Context(), r.client, "argocd")
+	r.check(err)
+	remaining, err := checker.FindRemaining(r.t.Context(), applications, map[string]livefields.Removals{r.namespace: {Objects: removals}})
 	r.check(err)
 	return remaining
 }

@@ -71,20 +71,13 @@ type removalCheck struct {
 }
 
 // checksOf returns a check for each removal. The removals are by the names of the live Applications.
-func checksOf(ctx context.Context, from Cluster, applications []*argocd.Application, removals map[string]Removals) (checks []removalCheck, _ error) {
-	if len(removals) == 0 || len(applications) == 0 {
-		return nil, nil
-	}
-	checker, err := NewChecker(ctx, from, applications[0].Namespace())
-	if err != nil {
-		return nil, err
-	}
+func (c *Checker) checksOf(applications []*argocd.Application, removals map[string]Removals) (checks []removalCheck, _ error) {
 	for _, a := range applications {
 		ofApp, hasRemovals := removals[a.Name()]
 		if !hasRemovals || a.Remote() {
 			continue
 		}
-		app, err := checker.forApp(a)
+		app, err := c.forApp(a)
 		if err != nil {
 			return nil, err
 		}

@@ -47,8 +47,8 @@ func (l Leftovers) Command() string {
 }
 
 // FindRemaining reads the objects of some removals, which are by the names of the live Applications.
-func FindRemaining(ctx context.Context, from Cluster, applications []*argocd.Application, removals map[string]Removals) (found Remaining, _ error) {
-	checks, err := checksOf(ctx, from, applications, removals)
+func (c *Checker) FindRemaining(ctx context.Context, applications []*argocd.Application, removals map[string]Removals) (found Remaining, _ error) {
+	checks, err := c.checksOf(applications, removals)
 	for _, check := range checks {
 		leftovers, err := check.leftovers(ctx)
 		if errors.Is(err, cluster.ErrForbidden) {
@@ -89,19 +89,21 @@ func (c removalCheck) describe(left leftover, found *Remaining) {
 		found.Notices = append(found.Notices, "the cluster keeps "+cause)
 		return
 	}
-	command := left.Command()
+	var command string
 	switch {
 	case len(left.fields) == 0:
 		command = "kubectl delete " + left.arguments()
 	case left.remedy == bySync && obstacle != "":
 		command = syncCommand(c.application)
+	default:
+		command = left.Command()
 	}
-	group := &found.Leaving
+	list := &found.Leaving
 	if obstacle != "" {
-		group = &found.Stuck
+		list = &found.Stuck
 	}
-	group.causes = append(group.causes, cause)
-	group.commands = append(group.commands, c.mask(command))
+	list.causes = append(list.causes, cause)
+	list.commands = append(list.commands, c.mask(command))
 	found.NeedsHandOver = found.NeedsHandOver || left.remedy == byHandOver
 }
 
