@@ -93,8 +93,12 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 func (o *diffOptions) openWithBase(ctx context.Context, options source.Options) (*source.Repo, error) {
 	repo, err := source.Open(ctx, options)
 	asksForMergeBase := o.cmd.Flags().Changed("merge-base") || strings.Contains(options.Base, "...")
-	if err != nil || asksForMergeBase || !repo.IsAtEarlierCommit(ctx) || len(changeset.New(repo).Paths) > 0 {
+	if err != nil || asksForMergeBase {
 		return repo, err
+	}
+	hasNothingToMerge := repo.IsAtEarlierCommit(ctx) && len(changeset.New(repo).Paths) == 0
+	if !hasNothingToMerge {
+		return repo, nil
 	}
 	repo.Close()
 	options.MergeBase = false

@@ -107,7 +107,7 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 	if err := cmp.Or(o.excludes("skip-charts", "charts", "fetch", "schema-dir"), o.target.validate()); err != nil {
 		return err
 	}
-	if o.onlyNew && !o.staged && o.changedSince == "" {
+	if o.onlyNew && !o.isAboutChange() {
 		return errors.New("--only-new needs a change; add --changed-since or --staged")
 	}
 	if err := o.charts.applyHostsOf(ctx); err != nil {
@@ -183,9 +183,12 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 	return o.printResult(result, o.rulesOfValuesRepo(), read)
 }
 
+// isAboutChange reports whether the flags limit the run to a change.
+func (o *validateOptions) isAboutChange() bool { return o.staged || o.changedSince != "" }
+
 // printResult prints the findings in the chosen format. read returns the files that people see excerpts of.
 func (o *validateOptions) printResult(result *check.Result, rules []finding.Rule, read func(string) ([]byte, error)) error {
-	if isAboutChange := o.staged || o.changedSince != ""; !isAboutChange && len(result.Checked)+len(result.Findings) == 0 {
+	if !o.isAboutChange() && len(result.Checked)+len(result.Findings) == 0 {
 		return errors.New("found nothing to check; run the command in the clone of a values repo or of another Argo CD repository, or name that with --repo")
 	}
 	about := finding.Run{Version: o.env.Version, Rules: rules, Checked: result.Checked, FailOn: o.failOn}

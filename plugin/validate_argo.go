@@ -72,7 +72,7 @@ func (o *validateOptions) checkApps(ctx context.Context, tree *repotree.Tree, se
 	o.known = p.request.Cluster
 	hasBase := p.repo.Commit != "" // Before the first commit, all apps are new.
 	onlyNew := o.staged || o.onlyNew
-	selection := preview.Selection{OnlyChanged: hasBase && (o.staged || o.changedSince != ""), WithProjects: onlyNew, MayLackCharts: o.skipCharts || o.chartsOptional}
+	selection := preview.Selection{OnlyChanged: hasBase && o.isAboutChange(), WithProjects: onlyNew, MayLackCharts: o.skipCharts || o.chartsOptional}
 	if o.argoRoot == "" {
 		selection.OnlyAddOns = true
 		p.request.MayDeclare = isNotOfPlatform

@@ -30,7 +30,9 @@ func (o *validateOptions) chartFolders(ctx context.Context, t *repotree.Tree) (f
 		for _, a := range applications {
 			source, err := a.ChartSource()
 			folder := path.Clean(source.Path)
-			if err != nil || folder == "." || !filepath.IsLocal(folder) || (given != "." && !a.HasOwnChart()) {
+			hasFolder := err == nil && folder != "." && filepath.IsLocal(folder)
+			isInThisRepo := given == "." || a.HasOwnChart()
+			if !hasFolder || !isInThisRepo {
 				continue
 			}
 			if parent := path.Dir(folder); parent != "." {

@@ -77,7 +77,8 @@ func inputsOf(p *graph.Pair) []*graph.Input {
 func otherHelm(c *rendered.Comparison) helmversion.Major {
 	before, after := gapOf(c.Pair.Before), gapOf(c.Pair.After)
 	hasBothSides := c.Pair.Before != nil && c.Pair.After != nil
-	differs := before.HasOtherValue || after.HasOtherValue || (hasBothSides && before.Nulls != after.Nulls)
+	touchesNull := hasBothSides && before.Nulls != after.Nulls
+	differs := before.HasOtherValue || after.HasOtherValue || touchesNull
 	switch {
 	case !differs, before.IsHelm4, after.NeedsHelm4:
 		return helmversion.Auto

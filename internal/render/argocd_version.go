@@ -59,10 +59,13 @@ func (c *helmChoice) argoTag() string {
 		return ""
 	}
 	release, err := c.release()
-	if err != nil || release.Chart.AppVersionOf(argoChart) == "" {
+	if err != nil {
 		return ""
 	}
 	tag := release.Chart.AppVersionOf(argoChart)
+	if tag == "" {
+		return ""
+	}
 	effective, _, _ := release.Chart.Judged(release.Values) // Rendering the source reports the error.
 	for _, own := range []any{effective, effective[argoChart]} {
 		tag = cmp.Or(kubefields.NestedString(own, "repoServer", "image", "tag"), kubefields.NestedString(own, "global", "image", "tag"), tag)

@@ -99,5 +99,8 @@ func (a *Application) ValuesSource() (repoURL, revision string, ok bool) {
 func (a *Application) HasOwnChart() bool {
 	repoURL, revision, hasValues := a.ValuesSource()
 	source, err := a.ChartSource()
-	return hasValues && err == nil && SameRepo(source.RepoURL, repoURL) && SameRevision(source.TargetRevision, revision)
+	if !hasValues || err != nil {
+		return false
+	}
+	return SameRepo(source.RepoURL, repoURL) && SameRevision(source.TargetRevision, revision)
 }

@@ -4,13 +4,14 @@
 package reconcile
 
 import (
+	"slices"
+	"strings"
+
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
-	"slices"
-	"strings"
 )
 
 // APIVersion and Kind identify a Plan in JSON and YAML output.

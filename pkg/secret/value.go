@@ -115,7 +115,8 @@ func isExample(s string) bool {
 	const shortestPhrase = 16
 	s = strings.TrimSuffix(unquote(s), "123")
 	isPlainWord := consistsOf(s, letters) && len(s) < shortestPhrase
-	return consistsOf(s, letters+"-_") && isWordLike(s) && (isPlainWord || exampleForm().MatchString(s))
+	hasOnlyWords := consistsOf(s, letters+"-_") && isWordLike(s)
+	return hasOnlyWords && (isPlainWord || exampleForm().MatchString(s))
 }
 
 // unlessExample lowers the verdict on a value that is an example in a comment.

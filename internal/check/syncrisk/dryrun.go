@@ -42,7 +42,7 @@ func (s *syncing) judgeEdits(ctx context.Context) []Edit {
 		default:
 			edits[i].Answer = s.Cache.answer(e, func() dryrun.Answer { return s.ask(ctx, e) })
 			if len(edits[i].Answer.Immutable) > 0 && s.After.Reseeded != nil && reseeded()[e.ID] == nil {
-				edits[i].Answer = s.askAsNew(ctx, e.placed(), e.Before.Tree) // A random name makes a new object in each sync.
+				edits[i].Answer = s.askAsNew(ctx, e.Placed(), e.Before.Tree) // A random name makes a new object in each sync.
 			}
 			s.addPlacement(ctx, &edits[i])
 			s.addPodSecurity(&edits[i])
@@ -126,7 +126,7 @@ func (s *syncing) creationOf(o manifest.Object) dryrun.Change {
 }
 
 func (s *syncing) ask(ctx context.Context, e Edit) dryrun.Answer {
-	change := s.creationOf(e.placed())
+	change := s.creationOf(e.Placed())
 	var earlier object
 	if e.Before.Tree != nil {
 		earlier = e.Before.In(e.ID.Namespace).Tree

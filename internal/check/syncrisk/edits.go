@@ -123,13 +123,13 @@ func changedFields(differences []manifest.Difference) []manifest.Difference {
 	return slices.DeleteFunc(slices.Clone(differences), func(d manifest.Difference) bool { return d.Change != manifest.Changed })
 }
 
-// placed returns the later manifest with the ID that it gets in the cluster.
-func (e Edit) placed() manifest.Object {
+// Placed returns the later manifest with the ID that it gets in the cluster.
+func (e Edit) Placed() manifest.Object {
 	return manifest.Object{ID: e.ID, Tree: e.After.Tree, Hook: e.After.Hook}
 }
 
-// placedBefore is like placed for the earlier manifest.
-func (e Edit) placedBefore() manifest.Object {
+// PlacedBefore is like Placed for the earlier manifest.
+func (e Edit) PlacedBefore() manifest.Object {
 	return manifest.Object{ID: e.ID, Tree: e.Before.Tree, Hook: e.Before.Hook}
 }
 

@@ -73,5 +73,5 @@ func addKeptClaims(e *Edit) {
 	if e.Change != manifest.Changed || e.Answer.Refused() {
 		return
 	}
-	e.Answer.Suspect = slices.Concat(e.Answer.Suspect, keptClaims(e.placedBefore(), e.placed()))
+	e.Answer.Suspect = slices.Concat(e.Answer.Suspect, keptClaims(e.PlacedBefore(), e.Placed()))
 }

@@ -66,8 +66,8 @@ func (s *syncing) addPodSecurity(e *Edit) {
 	}
 	namespace := e.ID.Namespace
 	others := cmp.Or(s.Repo.Level(namespace), s.RecordedLevel(s.After.Cluster, namespace))
-	before := Pods{e.placedBefore(), cmp.Or(s.earlierLevels()[namespace], others)}
-	after := Pods{e.placed(), cmp.Or(s.levels()[namespace], others)}
+	before := Pods{e.PlacedBefore(), cmp.Or(s.earlierLevels()[namespace], others)}
+	after := Pods{e.Placed(), cmp.Or(s.levels()[namespace], others)}
 	if problem, isForbidden := s.ForbiddenPods(before, after); isForbidden {
 		e.Answer.Suspect = append(slices.Clip(e.Answer.Suspect), problem)
 	}

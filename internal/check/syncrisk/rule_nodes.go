@@ -29,7 +29,7 @@ func (s *syncing) addLeftNodes(e *Edit) {
 	if s.Repo == nil || e.Change != manifest.Changed || e.Answer.Refused() {
 		return
 	}
-	for _, n := range workload.Narrowings(e.placedBefore(), e.placed()) {
+	for _, n := range workload.Narrowings(e.PlacedBefore(), e.Placed()) {
 		e.Answer.Suspect = append(slices.Clip(e.Answer.Suspect), dryrun.Problem{
 			Type: dryrun.Suspect, At: n.At, Message: "its pods leave " + n.Nodes, Next: "check that those nodes do not need it",
 		})

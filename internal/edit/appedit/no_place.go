@@ -94,7 +94,10 @@ func (e *Edits) PlacesToName() (places []argoapps.Place) {
 			choices = append(choices, missed.Nameable)
 		}
 	}
-	for _, place := range slices.Concat(choices[:min(1, len(choices))]...) {
+	if len(choices) == 0 {
+		return nil
+	}
+	for _, place := range choices[0] {
 		hasFile := func(other argoapps.Place) bool { return other.File == place.File }
 		lacksFile := func(others []argoapps.Place) bool { return !slices.ContainsFunc(others, hasFile) }
 		if lacksFile(places) && !slices.ContainsFunc(choices, lacksFile) {

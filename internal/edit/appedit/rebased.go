@@ -1,7 +1,6 @@
 package appedit
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -49,7 +48,7 @@ func effectsByApp(report *result.Report) map[string]string {
 		for _, f := range a.Findings {
 			parts = append(parts, f.Rule, f.Severity, f.Path)
 		}
-		effects[cmp.Or(a.LongName, a.Name)] += phrase.JSON(parts)
+		effects[a.UniqueName()] += phrase.JSON(parts)
 	}
 	return effects
 }

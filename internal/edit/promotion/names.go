@@ -17,7 +17,8 @@ func isSameImage(a, b workload.Image) bool {
 	return strings.HasSuffix(pathA, pathB) || strings.HasSuffix(pathB, pathA)
 }
 
-// plainPath returns the path of an image without the words that name an environment, unless it has no others.
+// plainPath returns the path of an image without the words that name an environment, unless it has no others. It finds the
+// host itself, because an invalid image, such as one with a placeholder, has no Host.
 func plainPath(image workload.Image) string {
 	segments := strings.Split(image.Name, "/")
 	if host := segments[0]; len(segments) > 1 && (strings.ContainsAny(host, ".:") || host == "localhost") {

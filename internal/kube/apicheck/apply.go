@@ -48,11 +48,15 @@ func keepStringData(secret, before map[string]any) {
 // withStoredSource returns the manifest of a claim with the data source that it has dropped, if the API server keeps that.
 // The server fills in dataSource and dataSourceRef from each other, and an apply removes only what the earlier manifest had.
 func withStoredSource(before, manifest map[string]any) map[string]any {
+	if manifest["kind"] != "PersistentVolumeClaim" {
+		return manifest
+	}
 	sourcesOf := func(claim map[string]any) []string {
 		return group.Where([]string{"dataSource", "dataSourceRef"}, func(key string) bool { return kubefields.Nested[any](claim, "spec", key) != nil })
 	}
 	had, spec := sourcesOf(before), maps.Clone(kubefields.NestedMap(manifest, "spec"))
-	if manifest["kind"] != "PersistentVolumeClaim" || spec == nil || len(had) != 1 || len(sourcesOf(manifest)) > 0 {
+	dropsOnlySource := len(had) == 1 && len(sourcesOf(manifest)) == 0
+	if spec == nil || !dropsOnlySource {
 		return manifest
 	}
 	spec[had[0]] = kubefields.Nested[any](before, "spec", had[0])

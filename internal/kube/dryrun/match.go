@@ -110,8 +110,11 @@ func (p Located) isInOtherItem(other Located) bool {
 		return slices.ContainsFunc(items, func(item any) bool { return kubefields.NestedString(item, "name") == name })
 	}
 	for depth, step := range p.At[:min(len(p.At), len(other.At))] {
+		if !step.IsIndex {
+			continue
+		}
 		name, otherName := nameIn(p, depth), nameIn(other, depth)
-		if step.IsIndex && name != otherName && has(other, depth, name) && has(p, depth, otherName) {
+		if name != otherName && has(other, depth, name) && has(p, depth, otherName) {
 			return true
 		}
 	}

@@ -48,10 +48,10 @@ func Violations(ranges []manifest.Object, o manifest.Object) (reasons []string) 
 	}
 	typed := decode(ranges)
 	for _, limits := range typed {
-		isKnown := exceededLimits(pod)
+		withoutDefaults := exceededLimits(pod)
 		_ = limitranger.PodMutateLimitFunc(limits, pod) // It only adds defaults.
 		for _, reason := range exceededLimits(pod) {
-			if !slices.Contains(isKnown, reason) {
+			if !slices.Contains(withoutDefaults, reason) {
 				reasons = append(reasons, "with the defaults of the LimitRange "+limits.Name+", "+reason)
 			}
 		}

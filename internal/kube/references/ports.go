@@ -24,8 +24,7 @@ type TargetPort struct {
 // PortNumbers returns the ports that the containers of a workload declare, or those to which a Service sends.
 func PortNumbers(o manifest.Object) (numbers []string) {
 	pod, _ := workload.PodOf(o)
-	const ports = ".*.ports.*.containerPort"
-	for _, port := range slices.Concat(find(pod.Template, "spec.containers"+ports), find(pod.Template, "spec.initContainers"+ports)) {
+	for _, port := range inContainers(pod.Template, "*.ports.*.containerPort") {
 		numbers = append(numbers, fmt.Sprint(port.value))
 	}
 	for _, port := range numericTargets(o) {

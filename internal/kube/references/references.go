@@ -99,6 +99,11 @@ func NeededToStart(o manifest.Object) []Reference {
 	return slices.DeleteFunc(From(o), func(r Reference) bool { return strings.Contains(r.Slot, "imagePullSecrets") })
 }
 
+// inContainers is find for a path below the list of a pod's containers, and then below that of its init containers.
+func inContainers(pod any, path string) []field {
+	return slices.Concat(find(pod, "spec.containers."+path), find(pod, "spec.initContainers."+path))
+}
+
 // hasWholePod reports whether a kind describes its pods itself. What an operator adds to them, or beside them, is unknown.
 func hasWholePod(id manifest.ID) bool { return workload.Is(id) && !workload.IsOperated(id) }
 

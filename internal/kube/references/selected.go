@@ -2,7 +2,6 @@ package references
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"unicode"
 
@@ -68,8 +67,7 @@ func mountedKeys(pod object, namespace string) (references []Reference) {
 			}
 		}
 	}
-	mounts := slices.Concat(find(pod, "spec.containers.*.volumeMounts.*"), find(pod, "spec.initContainers.*.volumeMounts.*"))
-	for _, mount := range mounts {
+	for _, mount := range inContainers(pod, "*.volumeMounts.*") {
 		target, isKnown := volumes[kubefields.NestedString(mount.value, "name")]
 		key := strings.TrimPrefix(kubefields.NestedString(mount.value, "subPath"), "./")
 		if isKnown && key != "" && !strings.HasPrefix(key, "..") && key != "." {

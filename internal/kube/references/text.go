@@ -71,7 +71,7 @@ var variable = regexp.MustCompile(`\$+\((\w+)\)`)
 // UndefinedVariables returns those of all containers of an object, apart from the ones that an operator defines.
 func UndefinedVariables(o manifest.Object) (undefined []Variable) {
 	pod, _ := workload.PodOf(o)
-	for _, container := range slices.Concat(find(pod.Template, "spec.containers.*"), find(pod.Template, "spec.initContainers.*")) {
+	for _, container := range inContainers(pod.Template, "*") {
 		if pod.OperatorOwns(kubefields.NestedString(container.value, "name")) {
 			continue
 		}
@@ -106,7 +106,7 @@ func (u VariableUse) Same(other VariableUse) bool {
 // VariableUses returns those of all containers of an object.
 func VariableUses(o manifest.Object) (uses []VariableUse) {
 	pod, _ := workload.PodOf(o)
-	for _, container := range slices.Concat(find(pod.Template, "spec.containers.*"), find(pod.Template, "spec.initContainers.*")) {
+	for _, container := range inContainers(pod.Template, "*") {
 		items := find(container.value, "env.*")
 		first := map[string]int{}
 		for i, item := range slices.Backward(items) {

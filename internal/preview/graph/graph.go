@@ -90,7 +90,8 @@ func New(repo *source.Repo, changed *changeset.Changes, loader *render.Loader, o
 func (g *Graph) Ignores(name string) bool {
 	isRecorded := facts.IsRecorded(g.Base.Tree, name) || facts.IsRecorded(g.Work.Tree, name)
 	isOfFlux := changeset.IsBootstrapOfFlux(g.Base.Tree, name) || changeset.IsBootstrapOfFlux(g.Work.Tree, name)
-	return isRecorded || isOfFlux || (g.Ignored != nil && g.Ignored(name))
+	isListed := g.Ignored != nil && g.Ignored(name)
+	return isRecorded || isOfFlux || isListed
 }
 
 // operatorDeletes reports whether apl-operator deletes a node's Application. It adds the resources finalizer first.

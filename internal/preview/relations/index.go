@@ -110,7 +110,7 @@ func (x *index) edits(p *graph.Pair) []syncrisk.Edit {
 func (x *index) added(p *graph.Pair) (objects []manifest.Object) {
 	for _, e := range x.edits(p) {
 		if e.Change == manifest.Added && (e.After.Tree == nil || syncrules.Applied(e.After.Tree)) {
-			objects = append(objects, manifest.Object{ID: e.ID, Tree: e.After.Tree, Hook: e.After.Hook})
+			objects = append(objects, e.Placed())
 		}
 	}
 	return objects

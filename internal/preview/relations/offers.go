@@ -35,9 +35,9 @@ func (x *index) findLosses() (losses []loss) {
 			}
 			var after []references.Offer
 			if e.Change == manifest.Changed {
-				after = references.Offers(manifest.Object{ID: e.ID, Tree: e.After.Tree})
+				after = references.Offers(e.Placed())
 			}
-			for _, offer := range references.Offers(manifest.Object{ID: e.ID, Tree: e.Before.Tree}) {
+			for _, offer := range references.Offers(e.PlacedBefore()) {
 				if !slices.ContainsFunc(after, func(other references.Offer) bool { return other.Covers(offer) }) {
 					losses = append(losses, loss{offer, c.Pair, condition})
 				}

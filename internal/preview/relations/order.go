@@ -62,8 +62,8 @@ func (x *index) lateVariables(_ context.Context, p *graph.Pair) (problems []Prob
 		if !e.IsSent() {
 			continue
 		}
-		o := manifest.Object{ID: e.ID, Tree: e.After.Tree, Hook: e.After.Hook}
-		earlier := references.VariableUses(manifest.Object{ID: e.ID, Tree: e.Before.Tree})
+		o := e.Placed()
+		earlier := references.VariableUses(e.PlacedBefore())
 		for _, use := range references.VariableUses(o) {
 			old := slices.IndexFunc(earlier, use.Same)
 			if !use.IsEarly || (old >= 0 && earlier[old].IsEarly) {

@@ -45,7 +45,7 @@ func (x *index) podsToAdmit(
 		}
 	}
 	for _, e := range x.edits(p) {
-		before, after := manifest.Object{ID: e.ID, Tree: e.Before.Tree}, manifest.Object{ID: e.ID, Tree: e.After.Tree, Hook: e.After.Hook}
+		before, after := e.PlacedBefore(), e.Placed()
 		if e.IsSent() && !namespaces[e.ID.Namespace] && matters(before, after) {
 			workloads = append(workloads, after)
 		}

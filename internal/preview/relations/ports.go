@@ -15,8 +15,7 @@ import (
 // A container can listen on a port that it does not declare, so git proves no failure.
 func (x *index) movedPorts(ctx context.Context, p *graph.Pair) (problems []Problem) {
 	changesPorts := func(e syncrisk.Edit) bool {
-		before, after := manifest.Object{ID: e.ID, Tree: e.Before.Tree}, manifest.Object{ID: e.ID, Tree: e.After.Tree}
-		return e.Change == manifest.Changed && !slices.Equal(references.PortNumbers(before), references.PortNumbers(after))
+		return e.Change == manifest.Changed && !slices.Equal(references.PortNumbers(e.PlacedBefore()), references.PortNumbers(e.Placed()))
 	}
 	if !slices.ContainsFunc(x.edits(p), changesPorts) {
 		return nil

@@ -74,7 +74,7 @@ func addresses(o manifest.Object, losses []loss) (found []references.Reference) 
 func (x *index) earlierVersion(p *graph.Pair, o manifest.Object) (manifest.Object, bool) {
 	for _, e := range x.edits(p) {
 		if e.ID == o.ID && e.Change != manifest.Removed {
-			return manifest.Object{ID: e.ID, Tree: e.Before.Tree}, true
+			return e.PlacedBefore(), true
 		}
 	}
 	return o, false
@@ -87,7 +87,7 @@ func (x *index) newReferences(ctx context.Context, p *graph.Pair) (problems []Pr
 		if e.Change == manifest.Removed || e.After.Tree == nil || !syncrules.Applied(e.After.Tree) {
 			continue
 		}
-		o, earlier := manifest.Object{ID: e.ID, Tree: e.After.Tree, Hook: e.After.Hook}, manifest.Object{ID: e.ID, Tree: e.Before.Tree}
+		o, earlier := e.Placed(), e.PlacedBefore()
 		before, after := x.referencesOf(ctx, p, x.Apps.Base, earlier), x.referencesOf(ctx, p, x.Apps.Work, o)
 		problems = append(problems, misspeltVariables(p, earlier, o)...)
 		for _, r := range after {

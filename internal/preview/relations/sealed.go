@@ -8,7 +8,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/references"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
 // movedSeals finds the SealedSecrets whose encrypted data the base has only for another name, namespace or scope.
@@ -17,8 +16,8 @@ func (x *index) movedSeals(ctx context.Context, p *graph.Pair) (problems []Probl
 		return nil
 	}
 	for _, e := range x.edits(p) {
-		seal := references.SealOf(manifest.Object{ID: e.ID, Tree: e.After.Tree})
-		earlier := references.SealOf(manifest.Object{ID: e.ID, Tree: e.Before.Tree})
+		seal := references.SealOf(e.Placed())
+		earlier := references.SealOf(e.PlacedBefore())
 		if len(seal.Ciphertexts) == 0 || (earlier.For == seal.For && slices.Equal(earlier.Ciphertexts, seal.Ciphertexts)) {
 			continue
 		}

@@ -43,7 +43,7 @@ func (x *index) sharedObjects(ctx context.Context, p *graph.Pair) (problems []Pr
 // sharedWith returns the problem of an edited object that another app applies too. If the object is not new in its app, that is
 // only the other content, which the next sync of the other app puts back.
 func (x *index) sharedWith(ctx context.Context, p, other *graph.Pair, e syncrisk.Edit) []Problem {
-	o := manifest.Object{ID: e.ID, Tree: e.After.Tree}
+	o := e.Placed()
 	copyOn := func(s *graph.Side) object {
 		objects := x.objectsOf(ctx, other, s)
 		if i := slices.IndexFunc(objects, func(copied manifest.Object) bool { return copied.ID == o.ID && !copied.Hook }); i >= 0 {

@@ -1,7 +1,6 @@
 package result
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -120,7 +119,7 @@ func (f FailOn) Found(r *Report) []string {
 func (r *Report) AcceptLosses(accepted []config.AcceptedLoss, detector *secret.Detector) {
 	for i, a := range r.Apps {
 		for _, entry := range accepted {
-			if a.LosesData() && entry.App == cmp.Or(a.LongName, a.Name) {
+			if a.LosesData() && entry.App == a.UniqueName() {
 				r.Apps[i].AcceptedLoss = detector.Mask(entry.Reason)
 			}
 		}

@@ -2,6 +2,7 @@
 package result
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -200,6 +201,9 @@ type App struct {
 	// IsUnavailable is true if the change touches the app, and the work tree names a chart or a repo for it that cannot be had.
 	IsUnavailable bool `json:"-"`
 }
+
+// UniqueName returns the name that tells the app apart from the others of its report.
+func (a App) UniqueName() string { return cmp.Or(a.LongName, a.Name) }
 
 // Overrides counts the values of a custom file by what an upgrade does to them.
 type Overrides struct {

@@ -55,6 +55,9 @@ func withScheme(url string) string {
 
 // mayContact reports whether Options.Hosts allows a URL. So does the base of a change, in whatever it reads from elsewhere.
 func (r *Repo) mayContact(url string) bool {
+	if r.options.Hosts == nil || r.options.Hosts.Has(url) {
+		return true
+	}
 	hasBase := r.options.Base != Head
-	return r.options.Hosts == nil || r.options.Hosts.Has(url) || (hasBase && r.trusts(url))
+	return hasBase && r.trusts(url)
 }

@@ -1,8 +1,6 @@
 package view
 
 import (
-	"cmp"
-
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
@@ -12,7 +10,7 @@ import (
 // .apl.yaml for each other app.
 func AcceptedLosses(p *result.Report, isBlocked bool) (g report.Group) {
 	for _, a := range p.Apps {
-		name := cmp.Or(a.LongName, a.Name)
+		name := a.UniqueName()
 		switch {
 		case a.AcceptedLoss != "":
 			g.Line("The change accepts that %s loses data: %s", name, phrase.Printable(a.AcceptedLoss))

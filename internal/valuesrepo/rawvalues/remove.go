@@ -34,16 +34,17 @@ func Remove(doc *values.Document, text []byte, path values.Path) ([]byte, error)
 	}
 	want := tree.Without(doc.Values, path)
 	name, ownLines := doc.Name, doc.OwnLines() // last use of doc, so it can be freed before the next parse
+	isJSON := values.IsJSON(name, text)
 	for _, edit := range []func() []byte{
 		func() []byte { return withoutLines(withoutEntry(text, keyLine, keyColumn), parentLines) }, // The parents' comments stay.
 		func() []byte { return withoutEntry(text, line, column) },
 		func() []byte { return withoutFlowEntry(text, line, column) },
 	} {
 		edited := edit()
-		if values.IsJSON(name, text) { // The last entry of a map leaves the comma before it.
+		if isJSON { // The last entry of a map leaves the comma before it.
 			edited = lastComma.ReplaceAll(edited, []byte("$1"))
 		}
-		if len(edited) == len(text) || (values.IsJSON(name, text) && !values.IsJSON(name, edited)) {
+		if len(edited) == len(text) || (isJSON && !values.IsJSON(name, edited)) {
 			continue
 		}
 		again, err := values.Parse(name, edited)
