@@ -194,8 +194,11 @@ controlplane: $(CONTROLPLANE)/kube-apiserver $(ENGINES) ## Build the API server 
 # Collecting less often saves tests and API servers CPU time. test-long keeps the default, because it measures memory.
 test test-all test-draws test-apiserver test-race test-race-all test-install test-release test-argocd test-e2e: export GOGC ?= 400
 
+# The gate sets CHECK_SKIPS where the recorded data is. A test that skips then fails, unless hack/skips accepts its reason.
+TEST = $(GO) $(if $(CHECK_SKIPS),run ./hack/skips,test)
+
 # Many tests wait for a server, so more of them run at once than there are cores.
-GO_TEST = $(GO) test -vet=off -p 4 -parallel 4 -timeout 30m
+GO_TEST = $(TEST) -vet=off -p 4 -parallel 4 -timeout 30m
 MODULE := $(shell sed -n 's/^module //p' go.mod)
 
 QUICK_TESTS := 1
@@ -242,7 +245,7 @@ test-long: controlplane ## Run the long sweeps: load, memory bounds, slow links,
 test-helm: ## Compare 100,000 random triples of defaults, managed and live values with Helm 3 and Helm 4
 	RAPID_CHECKS=10000 $(GO) test -count 1 -timeout 2h -run '^TestTriples' ./pkg/chart
 
-E2E_TEST = $(ASSETS) ARGOCD_ASSETS='$(CURDIR)/$(ARGOCD)' PATH='$(CURDIR)/bin':"$$PATH" $(GO) test -vet=off -count 1
+E2E_TEST = $(ASSETS) ARGOCD_ASSETS='$(CURDIR)/$(ARGOCD)' PATH='$(CURDIR)/bin':"$$PATH" $(TEST) -vet=off -count 1
 
 .PHONY: argocd
 argocd: build controlplane $(ARGOCD)/argocd
@@ -385,6 +388,7 @@ check: ## Check format, go.mod, lint, vet and generated files, without running t
 
 # A fixed seed gives a commit the same verdict each time. The test targets alone draw at random.
 ci ci-full: export RAPID_SEED ?= 1
+ci ci-full: export CHECK_SKIPS ?= $(wildcard ../shared/corpus)
 
 .PHONY: ci
 ci: ## Run everything that the project's gate runs, in its order (SKIP="STEP...")
@@ -450,11 +454,6 @@ $(GOVULNCHECK):
 	@rm -rf '$@.tmp' && mkdir -p '$@.tmp'
 	GOBIN='$(CURDIR)/$@.tmp' GOOS= GOARCH= $(GO) install golang.org/x/vuln/cmd/govulncheck@$(GOVULNCHECK_VERSION)
 	@mv '$@.tmp/govulncheck' '$@' && rmdir '$@.tmp'
-
-$(APIDIFF):
-	@rm -rf '$@.tmp' && mkdir -p '$@.tmp'
-	GOBIN='$(CURDIR)/$@.tmp' GOOS= GOARCH= $(GO) install golang.org/x/exp/cmd/apidiff@$(APIDIFF_VERSION)
-	@mv '$@.tmp/apidiff' '$@' && rmdir '$@.tmp'
 
 $(CONTROLLER_GEN):
 	@rm -rf '$@.tmp' && mkdir -p '$@.tmp'

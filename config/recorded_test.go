@@ -4,13 +4,13 @@ package config_test
 
 import (
 	"bytes"
-	"errors"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/config"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
@@ -19,14 +19,12 @@ import (
 // testRecorded holds, for the Applications of recorded platforms, that a webhook which is down stops what the rules bind, and no other one.
 func testRecorded(t *testing.T, c *testcluster.Cluster) {
 	c.Webhooks(t, manifests(t, config.Options{}), nowhere, nil)
-	for name, folder := range map[string]string{"Platform": "../testdata/platform/live", "Corpus": "../../shared/corpus/live"} {
+	for name, recording := range shared.Recordings() {
 		t.Run(name, func(t *testing.T) {
+			folder := filepath.Join(recording(t), "live")
 			refused, allowed := 0, 0
 			for _, file := range []string{"applications.yaml", "applications-other.yaml"} {
 				text, err := os.ReadFile(filepath.Join(folder, file))
-				if errors.Is(err, os.ErrNotExist) && name == "Corpus" {
-					t.Skip("../shared/corpus is not here: a real platform cannot be asked about")
-				}
 				if err != nil {
 					t.Fatal(err)
 				}

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 
@@ -15,7 +15,7 @@ import (
 // values differently, but means something else only for the seven whose live values were edited.
 func TestCorpusWithoutInputs(t *testing.T) {
 	part.LeaveToGate(t)
-	dir, repo := fixture.Corpus(t), filepath.Join(t.TempDir(), "values")
+	dir, repo := shared.Corpus(t), filepath.Join(t.TempDir(), "values")
 	if err := os.CopyFS(repo, os.DirFS(filepath.Join(dir, "values-repo"))); err != nil {
 		t.Fatal(err)
 	}

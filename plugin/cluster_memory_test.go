@@ -23,6 +23,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/rest"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 )
 
@@ -36,10 +37,7 @@ const (
 // process stays in bounds. It multiplies the recording of the real platform where that is here, and else the project's own,
 // whose apps are smaller.
 func TestMemoryCluster(t *testing.T) {
-	recorded := filepath.Join("..", "..", "shared", "corpus")
-	if _, err := os.Stat(recorded); err != nil {
-		recorded = filepath.Join("..", "testdata", "platform")
-	}
+	recorded := shared.Largest(t)
 	c := testcluster.Start(t)
 	dir := t.TempDir()
 	total := multiply(t, c, recorded, dir)

@@ -16,6 +16,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 	rbacv1 "k8s.io/api/rbac/v1"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/submission"
 )
@@ -129,26 +130,21 @@ func (serial) Verbose() bool { return testing.Verbose() }
 
 // testSameRepo holds that migrate writes the same bytes from a cluster as from files.
 func testSameRepo(t *testing.T, c *testcluster.Cluster) {
-	for name, recorded := range map[string]struct{ platform, charts string }{
-		"Platform": {filepath.Join("..", "testdata", "platform"), filepath.Join("..", "testdata", "platform")},
-		"Corpus":   {filepath.Join("..", "..", "shared", "corpus"), filepath.Join("..", "..", "shared", "corpus")},
-	} {
+	for name, recording := range shared.Recordings() {
 		t.Run(name, func(t *testing.T) {
-			if _, err := os.Stat(recorded.platform); errors.Is(err, fs.ErrNotExist) && name == "Corpus" {
-				t.Skip("../shared/corpus is not here: a real platform cannot be loaded")
-			}
-			live, err := filepath.Glob(filepath.Join(recorded.platform, "live", "*.yaml"))
+			recorded := recording(t)
+			live, err := filepath.Glob(filepath.Join(recorded, "live", "*.yaml"))
 			if err != nil || len(live) == 0 {
 				t.Fatal(live, err)
 			}
 			c.Load(t, "apl-operator", live...)
 			defer c.DeleteAll(t, testcluster.Applications())
 			args := []string{
-				"migrate", "--keep-going", "--accept-introduced", "--releases", filepath.Join(recorded.platform, "releases.json"),
-				"--managed", filepath.Join(recorded.platform, "managed"), "--charts", recorded.charts,
+				"migrate", "--keep-going", "--accept-introduced", "--releases", filepath.Join(recorded, "releases.json"),
+				"--managed", filepath.Join(recorded, "managed"), "--charts", recorded,
 			}
-			fromFiles := migrated(t, recorded.platform, append(args, "-f", filepath.Join(recorded.platform, "live"))...)
-			fromCluster := migrated(t, recorded.platform, append(args, "--kubeconfig", c.Kubeconfig(t))...)
+			fromFiles := migrated(t, recorded, append(args, "-f", filepath.Join(recorded, "live"))...)
+			fromCluster := migrated(t, recorded, append(args, "--kubeconfig", c.Kubeconfig(t))...)
 			if diff := cmp.Diff(fromFiles, fromCluster); diff != "" {
 				t.Errorf("(-files +cluster)\n%s", diff)
 			}

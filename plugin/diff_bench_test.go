@@ -16,7 +16,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/speed"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
@@ -188,7 +188,7 @@ spec:
     targetRevision: HEAD
     ref: values
 `
-	managed, err := os.ReadFile(filepath.Join(fixture.Corpus(b), "managed", "cert-manager-cert-manager.yaml"))
+	managed, err := os.ReadFile(filepath.Join(shared.Corpus(b), "managed", "cert-manager-cert-manager.yaml"))
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -11,7 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
 )
@@ -19,7 +19,7 @@ import (
 // testDiff holds what a move of a real platform promises: no app has other values in the repo than in the cluster, but for the one that was accepted
 // to get a key that the platform adds.
 func testDiff(t *testing.T, c *testcluster.Cluster) {
-	recorded := fixture.Corpus(t)
+	recorded := shared.Corpus(t)
 	live, err := filepath.Glob(filepath.Join(recorded, "live", "*.yaml"))
 	if err != nil || len(live) == 0 {
 		t.Fatal(live, err)

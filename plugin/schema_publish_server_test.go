@@ -12,7 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	rbacv1 "k8s.io/api/rbac/v1"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -22,7 +22,7 @@ import (
 
 // TestSchemaPublish publishes the recorded platform's charts to a real API server, and reads them back as the webhook does.
 func TestSchemaPublish(t *testing.T) {
-	dir := fixture.Corpus(t)
+	dir := shared.Corpus(t)
 	server := testcluster.Start(t)
 	client, err := cluster.New(server.Config)
 	if err != nil {

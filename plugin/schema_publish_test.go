@@ -11,8 +11,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -34,7 +34,7 @@ func publish(t *testing.T, args ...string) (code int, output string) {
 // same values to the same schemas as the chart itself: without values, and for those of each app in the corpus.
 func TestPublishedChartsJudgeAlike(t *testing.T) {
 	part.LeaveToGate(t)
-	dir := fixture.Corpus(t)
+	dir := shared.Corpus(t)
 	entries, err := os.ReadDir(filepath.Join(dir, "charts"))
 	if err != nil {
 		t.Fatal(err)

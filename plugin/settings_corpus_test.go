@@ -10,14 +10,14 @@ import (
 	"testing"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 
 // TestSettingsOfCorpus gathers the settings of a recorded platform: the one literal secret is refused first, then excepted;
 // env/apps stays, until both flags are given.
 func TestSettingsOfCorpus(t *testing.T) {
-	corpus := fixture.Corpus(t)
+	corpus := shared.Corpus(t)
 	dir := t.TempDir()
 	env := map[string]string{
 		"HOME": t.TempDir(), "GIT_CONFIG_NOSYSTEM": "1", "GIT_CONFIG_GLOBAL": os.DevNull, "PATH": os.Getenv("PATH"),

@@ -18,7 +18,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 
@@ -123,7 +123,7 @@ func TestHelpFitsAScreen(t *testing.T) {
 }
 
 func TestRecordedPlanFitsAScreen(t *testing.T) {
-	dir, repo := fixture.Corpus(t), t.TempDir()
+	dir, repo := shared.Corpus(t), t.TempDir()
 	if err := os.CopyFS(repo, os.DirFS(filepath.Join(dir, "values-repo"))); err != nil {
 		t.Fatal(err)
 	}

@@ -16,7 +16,7 @@ import (
 	"helm.sh/helm/v3/pkg/chartutil"
 	"sigs.k8s.io/yaml"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 
@@ -152,7 +152,7 @@ func parseAndCoalesce(b *testing.B, apps []manyApp) {
 	for range runtime.GOMAXPROCS(0) {
 		group.Go(func() {
 			for i := range next {
-				load := sync.OnceValues(func() (*chart.Chart, error) { return loader.Load(filepath.Join(fixture.Corpus(b), apps[i].chart)) })
+				load := sync.OnceValues(func() (*chart.Chart, error) { return loader.Load(filepath.Join(shared.Corpus(b), apps[i].chart)) })
 				kept, _ := charts.LoadOrStore(apps[i].chart, load)
 				loaded, err := kept.(func() (*chart.Chart, error))()
 				if err != nil {

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
@@ -30,7 +30,7 @@ const corpusExceptions = `secrets:
 // migratedCorpus moves the recorded platform, apps, objects and settings.
 func migratedCorpus(tb testing.TB) *platformRepo {
 	tb.Helper()
-	dir := fixture.Corpus(tb)
+	dir := shared.Corpus(tb)
 	r := &platformRepo{dir: filepath.Join(tb.TempDir(), "values"), charts: dir, registry: filepath.Join(dir, "releases.json")}
 	gittest.Prepare(tb, "the moved corpus", r.dir, func() { migrateCorpus(tb, dir, r) })
 	return r
@@ -73,7 +73,7 @@ func commitAll(tb testing.TB, dir string) {
 
 // TestValidateCorpus holds that nothing is wrong with the recorded platform before its move, nor after it.
 func TestValidateCorpus(t *testing.T) {
-	before := &platformRepo{dir: filepath.Join(fixture.Corpus(t), "values-repo"), charts: fixture.Corpus(t)}
+	before := &platformRepo{dir: filepath.Join(shared.Corpus(t), "values-repo"), charts: shared.Corpus(t)}
 	if list := before.validate(t); len(list) > 0 {
 		t.Errorf("a repo that has not moved yet is clean: %s", worst(list, finding.Info))
 	}

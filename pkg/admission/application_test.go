@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -215,9 +216,9 @@ func drawn(t *rapid.T, label string) map[string]any {
 
 // The cases' Applications have neither label nor namespace, so that they are none of ours; made ours, they get what the cases want.
 func TestCaseG9(t *testing.T) {
-	data, err := os.ReadFile("../../../shared/cases/G9/review.json")
+	data, err := os.ReadFile(shared.Path(t, "cases/G9/review.json"))
 	if err != nil {
-		t.Skipf("the cases are not here: %v", err)
+		t.Fatal(err)
 	}
 	var review struct {
 		Request struct{ Object, OldObject map[string]any }

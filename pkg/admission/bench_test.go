@@ -2,13 +2,14 @@ package admission
 
 import (
 	"fmt"
-	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
 
 	"sigs.k8s.io/yaml"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/speed"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
@@ -16,17 +17,15 @@ import (
 // BenchmarkValues judges values that are fine, as most are. It reports its median as a multiple of the floor's, "x-floor": Helm's parser reading the same
 // text once, measured in turn in the same run.
 func BenchmarkValues(b *testing.B) {
-	for _, c := range []struct{ name, dir, head, indent string }{
-		{"edge-router", "../../testdata/platform/charts/edge-router", "resources:\n", "  "},
-		{"cert-manager", "../../../shared/corpus/charts/cert-manager", "extraObjects:\n- ", "  "},
-		{"loki", "../../../shared/corpus/charts/loki", "", ""},
+	for _, c := range []struct{ name, recording, head, indent string }{
+		{"edge-router", "Platform", "resources:\n", "  "},
+		{"cert-manager", "Corpus", "extraObjects:\n- ", "  "},
+		{"loki", "Corpus", "", ""},
 	} {
 		for _, size := range []int{1 << 10, 20 << 10, 200 << 10} {
 			b.Run(fmt.Sprintf("%s/%dKB", c.name, size>>10), func(b *testing.B) {
-				if _, err := os.Stat(c.dir); err != nil {
-					b.Skip("../shared/corpus is not here: no such chart")
-				}
-				loaded, err := chart.NewFolder(c.dir).Load(".")
+				dir := filepath.Join(shared.Recordings()[c.recording](b), "charts", c.name)
+				loaded, err := chart.NewFolder(dir).Load(".")
 				if err != nil {
 					b.Fatal(err)
 				}

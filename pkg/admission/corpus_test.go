@@ -6,16 +6,17 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
 // No bound is met by real values: those of the platform's charts, comments and all, and those that the platform computes.
 func TestBoundsLeaveRoom(t *testing.T) {
-	files, _ := filepath.Glob("../../../shared/corpus/charts/*/values.yaml")
-	managed, _ := filepath.Glob("../../../shared/corpus/managed/*.yaml")
+	files, _ := filepath.Glob(filepath.Join(shared.Corpus(t, "charts"), "*", "values.yaml"))
+	managed, _ := filepath.Glob(filepath.Join(shared.Corpus(t, "managed"), "*.yaml"))
 	if files = append(files, managed...); len(files) == 0 {
-		t.Skip("../shared/corpus is not here: no real values")
+		t.Fatal("the recording has no values")
 	}
 	j, c := judge(), &catalog.Catalog{}
 	for _, file := range files {

@@ -2,8 +2,6 @@ package argocd_test
 
 import (
 	"encoding/json"
-	"errors"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -11,21 +9,17 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 // TestFolderAppIsTheOperators holds the form to what operators have written, on the recorded platform and on a real one: it
 // differs in RespectIgnoreDifferences alone.
 func TestFolderAppIsTheOperators(t *testing.T) {
-	for name, file := range map[string]string{
-		"Recorded": filepath.Join("..", "..", "testdata", "platform", "live", "applications-other.yaml"),
-		"Corpus":   filepath.Join("..", "..", "..", "shared", "corpus", "live", "applications-other.yaml"),
-	} {
+	for name, recording := range shared.Recordings() {
 		t.Run(name, func(t *testing.T) {
+			file := filepath.Join(recording(t), "live", "applications-other.yaml")
 			reader, err := os.Open(file)
-			if errors.Is(err, fs.ErrNotExist) {
-				t.Skip("../shared/corpus is not here: a real operator's Applications cannot be read")
-			}
 			if err != nil {
 				t.Fatal(err)
 			}

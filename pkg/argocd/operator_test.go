@@ -1,23 +1,20 @@
 package argocd_test
 
 import (
-	"errors"
 	"os"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 // TestMadeIsTheOperators holds that every Application of the recorded platform is what Made makes of it, but for the values and what
 // the API server and Argo CD add.
 func TestMadeIsTheOperators(t *testing.T) {
-	file, err := os.Open("../../../shared/corpus/live/applications.yaml")
-	if errors.Is(err, os.ErrNotExist) {
-		t.Skip("../shared/corpus is not here: a recorded platform to compare with")
-	}
+	file, err := os.Open(shared.Corpus(t, "live", "applications.yaml"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,26 +1,22 @@
 package argocd_test
 
 import (
-	"errors"
 	"maps"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
-// shared opens a file of ../shared, which is not part of the project.
-func shared(t *testing.T, path string) *os.File {
+// openShared opens a file of the recorded data, which is not part of the project.
+func openShared(t *testing.T, path string) *os.File {
 	t.Helper()
-	f, err := os.Open(filepath.Join("..", "..", "..", "shared", path))
-	if errors.Is(err, os.ErrNotExist) {
-		t.Skip("../shared is not here: the recorded platform and cases cannot be read")
-	}
+	f, err := os.Open(shared.Path(t, path))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -36,7 +32,7 @@ func shared(t *testing.T, path string) *os.File {
 func TestRecordedPlatform(t *testing.T) {
 	var apps []*argocd.Application
 	for _, path := range []string{"corpus/live/applications.yaml", "corpus/live/applications-other.yaml"} {
-		summary, err := argocd.Read(path, shared(t, path), func(a *argocd.Application) error {
+		summary, err := argocd.Read(path, openShared(t, path), func(a *argocd.Application) error {
 			apps = append(apps, a)
 			return nil
 		})
@@ -155,7 +151,7 @@ func TestRecordedCases(t *testing.T) {
 func recorded(t *testing.T, file string) *argocd.Application {
 	t.Helper()
 	var found *argocd.Application
-	_, err := argocd.Read(file, shared(t, "cases/"+file), func(a *argocd.Application) error {
+	_, err := argocd.Read(file, openShared(t, "cases/"+file), func(a *argocd.Application) error {
 		found = a
 		return nil
 	})

@@ -6,13 +6,13 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 )
 
 // TestReadCorpus reads what a real platform renders: every object is one, and two releases render none.
 func TestReadCorpus(t *testing.T) {
-	dir := fixture.Corpus(t, "artifacts")
+	dir := shared.Corpus(t, "artifacts")
 	entries, err := os.ReadDir(dir)
 	if err != nil {
 		t.Fatal(err)

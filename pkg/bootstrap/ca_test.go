@@ -18,7 +18,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/bootstrap"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -174,7 +174,7 @@ func testCustomCA(t *testing.T, w *world) {
 
 // testCorpusCA holds the form of what is built to what a real platform has: there is nothing to change on it.
 func testCorpusCA(t *testing.T, w *world, with func(map[string]string) map[string]string) {
-	corpus := fixture.Corpus(t)
+	corpus := shared.Corpus(t)
 	settings, err := os.ReadFile(filepath.Join(corpus, "values-repo", "env", "apps", "cert-manager.yaml"))
 	if err != nil {
 		t.Fatal(err)

@@ -14,7 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/bootstrap"
@@ -350,7 +350,7 @@ func testLive(t *testing.T, w *world) {
 
 // testCorpus holds that on a real platform nothing is made but the root app.
 func testCorpus(t *testing.T, w *world) {
-	file := fixture.Corpus(t, "live", "applications-other.yaml")
+	file := shared.Corpus(t, "live", "applications-other.yaml")
 	w.fresh(t)
 	w.server.Apply(t, "apl-operator", func(object *unstructured.Unstructured) { unstructured.RemoveNestedField(object.Object, "status") }, file)
 	in := w.input(t, map[string]string{globalFile: "x", appFile: "x", harborFile: "x", "env/manifests/namespaces/apl-users/sealedsecret/x.yaml": "x"})

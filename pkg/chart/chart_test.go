@@ -3,7 +3,6 @@ package chart_test
 import (
 	"errors"
 	"io"
-	"io/fs"
 	"log"
 	"os"
 	"path/filepath"
@@ -16,6 +15,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmsdk"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
@@ -207,15 +207,10 @@ func helm(dir string, user map[string]any) (map[string]any, error) {
 
 // TestRecordedCharts loads every chart of the recordings and compares its defaults with Helm's.
 func TestRecordedCharts(t *testing.T) {
-	for name, dir := range map[string]string{
-		"Platform": filepath.Join("..", "..", "testdata", "platform", "charts"),
-		"Corpus":   filepath.Join("..", "..", "..", "shared", "corpus", "charts"),
-	} {
+	for name, recording := range shared.Recordings() {
 		t.Run(name, func(t *testing.T) {
+			dir := filepath.Join(recording(t), "charts")
 			entries, err := os.ReadDir(dir)
-			if errors.Is(err, fs.ErrNotExist) && name == "Corpus" {
-				t.Skip("../shared/corpus is not here: the charts of a real platform cannot be read")
-			}
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -3,12 +3,11 @@ package check_test
 import (
 	"encoding/json"
 	"errors"
-	"io/fs"
 	"os"
-	"path/filepath"
 	"slices"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -17,12 +16,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-func shared(t *testing.T, path ...string) []byte {
+func readShared(t *testing.T, path ...string) []byte {
 	t.Helper()
-	data, err := os.ReadFile(filepath.Join(append([]string{"..", "..", "..", "shared"}, path...)...))
-	if errors.Is(err, fs.ErrNotExist) {
-		t.Skip("../shared is not here: a recorded platform, and public cases")
-	}
+	data, err := os.ReadFile(shared.Path(t, path...))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -31,10 +27,9 @@ func shared(t *testing.T, path ...string) []byte {
 
 // TestCorpusApplications holds that the Applications of the recorded platform, as a move writes them, keep all rules, also by its registry.
 func TestCorpusApplications(t *testing.T) {
-	shared(t, "corpus", "README.md")
 	repo := apps{}
 	for _, name := range []string{"applications.yaml", "applications-other.yaml"} {
-		file, err := os.Open(filepath.Join("..", "..", "..", "shared", "corpus", "live", name))
+		file, err := os.Open(shared.Corpus(t, "live", name))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -67,7 +62,7 @@ func TestCorpusApplications(t *testing.T) {
 	}
 	in := repo.input()
 	var err error
-	if in.Registry, err = release.ParseRegistry("releases.json", shared(t, "corpus", "releases.json")); err != nil {
+	if in.Registry, err = release.ParseRegistry("releases.json", readShared(t, "corpus", "releases.json")); err != nil {
 		t.Fatal(err)
 	}
 	if found := run(t, in); len(repo) != 3*71 || len(found) > 0 {
@@ -78,7 +73,7 @@ func TestCorpusApplications(t *testing.T) {
 // TestPublicCases holds what is expected of the cases about Applications.
 func TestPublicCases(t *testing.T) {
 	read := func(name, file string) jsonMap {
-		object, err := values.DecodeObject(file, shared(t, "cases", name, file))
+		object, err := values.DecodeObject(file, readShared(t, "cases", name, file))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -126,7 +121,7 @@ func TestPublicCases(t *testing.T) {
 		Request struct{ Object, OldObject jsonMap }
 	}
 	for _, name := range []string{"G1", "G9"} {
-		if err := json.Unmarshal(shared(t, "cases", name, "review.json"), &review); err != nil {
+		if err := json.Unmarshal(readShared(t, "cases", name, "review.json"), &review); err != nil {
 			t.Fatal(err)
 		}
 		expect(name, review.Request.Object, "error inline-values spec.source")

@@ -16,6 +16,7 @@ import (
 	"helm.sh/helm/v3/pkg/chartutil"
 	"sigs.k8s.io/yaml"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 )
@@ -31,10 +32,10 @@ type manyApp struct{ managed, custom, chart string }
 
 func manyApps(tb testing.TB, times int) *many {
 	tb.Helper()
-	dir := filepath.Join("..", "..", "..", "shared", "corpus")
+	dir := shared.Corpus(tb)
 	data, err := os.ReadFile(filepath.Join(dir, "releases.json"))
 	if err != nil {
-		tb.Skip("../shared/corpus is not here: a recorded platform")
+		tb.Fatal(err)
 	}
 	var releases []struct {
 		Name, Namespace, Chart string

@@ -17,6 +17,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/drift"
@@ -345,14 +346,10 @@ func TestKubeVersion(t *testing.T) {
 	}
 }
 
-const corpus = "../../../shared/corpus/charts"
-
 // TestCorpusDiffersNotFromItself compares each chart of the platform with itself. It has no difference, over something.
 func TestCorpusDiffersNotFromItself(t *testing.T) {
 	part.LeaveToGate(t)
-	if _, err := os.Stat(corpus); err != nil {
-		t.Skip("../shared/corpus is not here: no real charts to compare")
-	}
+	corpus := shared.Corpus(t, "charts")
 	helmIsQuiet(t)
 	folders, err := fs.ReadDir(os.DirFS(corpus), ".")
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/export"
@@ -18,11 +19,7 @@ import (
 // TestServers holds that what is exported from one API server is taken by a fresh one when it is applied server-side, and that the same bytes
 // are exported from there.
 func TestServers(t *testing.T) {
-	recorded := filepath.Join("..", "..", "..", "shared", "corpus", "live")
-	if _, err := os.Stat(recorded); err != nil {
-		t.Log("../shared/corpus is not here: a smaller platform is loaded in its place")
-		recorded = filepath.Join("..", "..", "testdata", "platform", "live")
-	}
+	recorded := filepath.Join(shared.Largest(t), "live")
 	files, err := filepath.Glob(filepath.Join(recorded, "*.yaml"))
 	if err != nil || len(files) == 0 {
 		t.Fatal(files, err)

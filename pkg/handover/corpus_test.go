@@ -8,7 +8,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/handover"
@@ -18,7 +18,7 @@ import (
 // testCorpus takes the Applications of a real platform, whose objects are not there: all of its own -artifacts Applications go,
 // and no other, a team's least of all.
 func testCorpus(t *testing.T, p *platform) {
-	corpus := fixture.Corpus(t)
+	corpus := shared.Corpus(t)
 	releases, err := os.ReadFile(filepath.Join(corpus, "releases.json"))
 	if err != nil {
 		t.Fatal(err)

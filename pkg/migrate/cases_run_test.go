@@ -14,6 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	helmvalues "helm.sh/helm/v3/pkg/cli/values"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 )
 
@@ -56,12 +57,9 @@ var caseID = regexp.MustCompile(`^[AB][0-9]+`)
 
 func runPublicCases(t *testing.T, cases map[string]publicCase) {
 	t.Helper()
-	shared := filepath.Join("..", "..", "..", "shared", "cases")
-	if _, err := os.Stat(shared); errors.Is(err, fs.ErrNotExist) {
-		t.Skip("../shared/cases is not here: the inputs of public failures cannot be read")
-	}
+	folder := shared.Path(t, "cases")
 	for name, tc := range cases {
-		t.Run(name, func(t *testing.T) { tc.run(t, filepath.Join(shared, caseID.FindString(name))) })
+		t.Run(name, func(t *testing.T) { tc.run(t, filepath.Join(folder, caseID.FindString(name))) })
 	}
 }
 

@@ -5,7 +5,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/json"
-	"errors"
 	"io"
 	"io/fs"
 	"log"
@@ -21,6 +20,7 @@ import (
 	helmvalues "helm.sh/helm/v3/pkg/cli/values"
 	"sigs.k8s.io/yaml"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -41,17 +41,10 @@ type recording string
 // platform is the project's own recording; its README says what each app shows.
 const platform recording = "../../testdata/platform"
 
-// corpusDir holds the recording of a real platform, which is not part of the project.
-const corpusDir = "../../../shared/corpus"
-
+// corpus returns the recording of a real platform, which is not part of the project.
 func corpus(t testing.TB) recording {
 	t.Helper()
-	if _, err := os.Stat(corpusDir); errors.Is(err, fs.ErrNotExist) {
-		t.Skip("../shared/corpus is not here: the recording of a real platform cannot be read")
-	} else if err != nil {
-		t.Fatal(err)
-	}
-	return recording(corpusDir)
+	return recording(shared.Corpus(t))
 }
 
 func (r recording) path(parts ...string) string {

@@ -3,20 +3,17 @@
 package migrate_test
 
 import (
-	"os"
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/alloc"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 )
 
 // TestMemory holds that a plan of 4,200 Applications stays in bounds: memory, and what is allocated for each of them. It
 // copies the recording of the real platform where that is here, and else the project's own, whose apps are smaller.
 func TestMemory(t *testing.T) {
-	r := platform
-	if _, err := os.Stat(corpusDir); err == nil {
-		r = corpus(t)
-	}
+	r := recording(shared.Largest(t))
 	one := r.times(t, 1)
 	n := (manyApps + one.apps - 1) / one.apps
 	many := r.times(t, n)

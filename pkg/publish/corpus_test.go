@@ -13,7 +13,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -52,7 +52,7 @@ func (m memory) take(p *publish.Plan) {
 // corpus returns the recorded platform: its registry, and what its releases render.
 func corpus(t *testing.T) (*release.Registry, func() ([]publish.Source, []publish.Skipped)) {
 	t.Helper()
-	dir := fixture.Corpus(t)
+	dir := shared.Corpus(t)
 	data, err := os.ReadFile(filepath.Join(dir, "releases.json"))
 	if err != nil {
 		t.Fatal(err)

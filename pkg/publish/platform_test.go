@@ -6,7 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
@@ -41,7 +41,7 @@ func TestPlatformRenders(t *testing.T) {
 		t.Fatal(err)
 	}
 	r := publish.Renderer{Charts: chart.NewFolder(checkout), KubeVersion: "1.34.0",
-		Managed: release.NewManaged(os.DirFS(fixture.Corpus(t, "managed")))}
+		Managed: release.NewManaged(os.DirFS(shared.Corpus(t, "managed")))}
 	rendered, err := r.Sources(t.Context(), selected)
 	if err != nil {
 		t.Fatal(err)

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
@@ -17,7 +17,7 @@ import (
 // TestCorpus holds on the recorded platform that there is nothing to do after a move, and that one app which is switched off loses
 // one Application file.
 func TestCorpus(t *testing.T) {
-	dir := fixture.Corpus(t)
+	dir := shared.Corpus(t)
 	data, err := os.ReadFile(filepath.Join(dir, "releases.json"))
 	if err != nil {
 		t.Fatal(err)

@@ -202,7 +202,7 @@ func TestHelmfileInterrupted(t *testing.T) {
 func TestRealHelmfile(t *testing.T) {
 	for _, binary := range []string{"helmfile", "helm"} {
 		if _, err := exec.LookPath(binary); err != nil {
-			t.Skipf("no %s is on the PATH: that the real helmfile behaves as its stub is not shown", binary)
+			t.Skipf("%s is not on the PATH: that the real helmfile behaves as its stub is not shown", binary)
 		}
 	}
 	dir := t.TempDir()

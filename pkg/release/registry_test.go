@@ -3,7 +3,6 @@ package release_test
 import (
 	"errors"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -11,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 )
@@ -158,10 +158,7 @@ func TestArtifacts(t *testing.T) {
 
 // TestRecordedRegistry reads the registry of a real platform.
 func TestRecordedRegistry(t *testing.T) {
-	data, err := os.ReadFile(filepath.Join("..", "..", "..", "shared", "corpus", "releases.json"))
-	if errors.Is(err, os.ErrNotExist) {
-		t.Skip("../shared is not here: the recorded platform cannot be read")
-	}
+	data, err := os.ReadFile(shared.Corpus(t, "releases.json"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
@@ -19,7 +19,7 @@ import (
 // testPlatform moves every app of a real platform and takes all of them back: each is what it was, in every field and every
 // field's owner.
 func testPlatform(t *testing.T, p *platform) {
-	file := fixture.Corpus(t, "live", "applications.yaml")
+	file := shared.Corpus(t, "live", "applications.yaml")
 	p.server.DeleteAll(t, testcluster.Applications())
 	p.server.Apply(t, "apl-operator", func(object *unstructured.Unstructured) {
 		unstructured.RemoveNestedField(object.Object, "status")

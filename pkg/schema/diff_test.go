@@ -12,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
@@ -173,9 +174,7 @@ func TestCompare(t *testing.T) {
 
 // TestCorpusDiffersNotFromItself compares the platform's own schemas with themselves, and with themselves after a change in the depth.
 func TestCorpusDiffersNotFromItself(t *testing.T) {
-	if _, err := os.Stat(corpus); err != nil {
-		t.Skip("../shared/corpus is not here: no real schemas to compare")
-	}
+	corpus := shared.Corpus(t, "charts")
 	err := filepath.WalkDir(corpus, func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.Name() != "values.schema.json" {
 			return err

@@ -15,6 +15,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -140,15 +141,11 @@ func TestDrawnSchemasAgreeWithHelm(t *testing.T) {
 	})
 }
 
-const corpus = "../../../shared/corpus/charts"
-
 // TestCorpusAgreesWithHelm holds verdicts on the platform's own schemas to Helm's: with the chart's defaults, and with
 // these changed at random.
 func TestCorpusAgreesWithHelm(t *testing.T) {
 	part.LeaveToGate(t)
-	if _, err := os.Stat(corpus); err != nil {
-		t.Skip("../shared/corpus is not here: no real schemas to compare by")
-	}
+	corpus := shared.Corpus(t, "charts")
 	tried, refused := 0, 0
 	err := filepath.WalkDir(corpus, func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.Name() != "values.schema.json" {

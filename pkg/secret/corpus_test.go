@@ -2,29 +2,21 @@ package secret
 
 import (
 	"encoding/json"
-	"errors"
-	"io/fs"
 	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 	"sigs.k8s.io/yaml"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
-
-// shared is the folder of recorded data beside the checkout; tests that need it skip without it.
-const shared = "../../../shared"
 
 // readShared returns a file of the shared folder, and skips the test where there is no such folder.
 func readShared(t *testing.T, name string) []byte {
 	t.Helper()
-	if _, err := os.Stat(shared); errors.Is(err, fs.ErrNotExist) {
-		t.Skipf("no recorded data: ../shared is absent beside the checkout")
-	}
-	text, err := os.ReadFile(filepath.Join(shared, name))
+	text, err := os.ReadFile(shared.Path(t, name))
 	if err != nil {
 		t.Fatalf("read recorded data: %v", err)
 	}

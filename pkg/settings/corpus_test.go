@@ -11,7 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
@@ -20,7 +20,7 @@ import (
 
 func readCorpus(t *testing.T) settings.Input {
 	t.Helper()
-	repo := os.DirFS(filepath.Join(fixture.Corpus(t), "values-repo"))
+	repo := os.DirFS(filepath.Join(shared.Corpus(t), "values-repo"))
 	in := settings.Input{Secrets: &passwords{}, Read: func(path string) ([]byte, bool, error) {
 		data, err := fs.ReadFile(repo, path)
 		if os.IsNotExist(err) {
@@ -49,7 +49,7 @@ type recorded struct {
 
 func recordedReleases(t *testing.T) map[app.ID]bool {
 	t.Helper()
-	data, err := os.ReadFile(filepath.Join(fixture.Corpus(t), "releases.json"))
+	data, err := os.ReadFile(filepath.Join(shared.Corpus(t), "releases.json"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,6 +10,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	yamlv3 "go.yaml.in/yaml/v3"
 	"pgregory.net/rapid"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 )
 
 func TestComments(t *testing.T) {
@@ -83,10 +85,7 @@ func TestCommentsAreThoseOfTheParser(t *testing.T) {
 }
 
 func TestCommentsOfCharts(t *testing.T) {
-	charts := filepath.Join("..", "..", "..", "shared", "corpus", "charts")
-	if _, err := os.Stat(charts); err != nil {
-		t.Skipf("no recorded platform beside the checkout: %v", err)
-	}
+	charts := shared.Corpus(t, "charts")
 	files, err := filepath.Glob(filepath.Join(charts, "*", "values.yaml"))
 	if err != nil || len(files) < 40 {
 		t.Fatalf("only %d charts have values: %v", len(files), err)

@@ -8,15 +8,17 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"sigs.k8s.io/yaml"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 )
 
 // TestRecordedPlatform splits the values of every Application of a recorded platform, which is not part of the project,
 // against what the platform manages.
 func TestRecordedPlatform(t *testing.T) {
-	corpus := filepath.Join("..", "..", "..", "shared", "corpus")
+	corpus := shared.Corpus(t)
 	list, err := os.ReadFile(filepath.Join(corpus, "live", "applications.yaml"))
 	if err != nil {
-		t.Skipf("no recorded platform beside the checkout: %v", err)
+		t.Fatal(err)
 	}
 	var applications struct {
 		Items []struct {

@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 )
 
 // byLibrary is what decodeMap is held to.
@@ -70,11 +71,11 @@ func TestDecodeMap(t *testing.T) {
 func TestDecodeMapOfCorpus(t *testing.T) {
 	part.LeaveToGate(t)
 	quick, all := 0, 0
-	for _, dir := range []string{filepath.Join("..", "..", "testdata"), filepath.Join("..", "..", "..", "shared", "corpus")} {
-		if _, err := os.Stat(dir); err != nil {
-			t.Log("not here: ", dir)
-			continue
-		}
+	dirs := []string{shared.InRepo(t, "testdata")}
+	if shared.Exists(t) {
+		dirs = append(dirs, shared.Corpus(t))
+	}
+	for _, dir := range dirs {
 		err := filepath.WalkDir(dir, func(path string, entry fs.DirEntry, err error) error {
 			if err != nil || entry.IsDir() || filepath.Ext(path) != ".yaml" {
 				return err

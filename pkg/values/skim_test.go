@@ -7,6 +7,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 )
 
 // checkSkim holds that Skim reads a text as Parse does, or not at all.
@@ -76,9 +78,9 @@ func TestSkimOfLines(t *testing.T) {
 
 // What vendors write is read so, or nothing is won.
 func TestSkimOfCharts(t *testing.T) {
-	files, _ := filepath.Glob("../../../shared/corpus/charts/*/values.yaml")
+	files, _ := filepath.Glob(filepath.Join(shared.Corpus(t, "charts"), "*", "values.yaml"))
 	if len(files) == 0 {
-		t.Skip("../shared/corpus is not here: no real values")
+		t.Fatal("the recording has no values")
 	}
 	taken := 0
 	for _, file := range files {

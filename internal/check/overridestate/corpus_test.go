@@ -18,6 +18,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -36,7 +37,7 @@ type handEdit struct {
 // TestRealChanges makes edits on the values before real changes of the platform, and compares the followed result with
 // the same edit, made on the value after the change.
 func TestRealChanges(t *testing.T) {
-	file := fixture.Corpus(t, "changes.json")
+	file := shared.Corpus(t, "changes.json")
 	var changes []realChange
 	decoder := json.NewDecoder(bytes.NewReader(fixture.Must(os.ReadFile(file))))
 	decoder.UseNumber()

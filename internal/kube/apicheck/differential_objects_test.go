@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
@@ -60,7 +61,7 @@ func renderCharts(t *testing.T, kubeVersion string) *rendered {
 	r.chart(t, repoRoot, "testdata/environments/charts/web", "web", "staging", "")
 	r.platform(t, repoRoot+"/testdata/platform", repoRoot+"/testdata/platform")
 	if charts := os.Getenv("APL_CORE"); charts != "" {
-		r.platform(t, repoRoot+"/../shared/corpus", charts)
+		r.platform(t, shared.Corpus(t), charts)
 	}
 	return r
 }
