@@ -32,6 +32,9 @@ GOLANGCI := .cache/bin/golangci-lint-$(GOLANGCI_VERSION)
 GOVULNCHECK_VERSION := v1.10.0
 GOVULNCHECK := .cache/bin/govulncheck-$(GOVULNCHECK_VERSION)
 
+DEADCODE_VERSION := v0.53.0
+DEADCODE := .cache/bin/deadcode-$(DEADCODE_VERSION)
+
 # It draws the picture of a terminal.
 FREEZE_VERSION := v0.2.2
 FREEZE := .cache/bin/freeze-$(FREEZE_VERSION)
@@ -334,6 +337,11 @@ vet: ## Run go vet on what the linter does not see
 lint: $(GOLANGCI) ## Run golangci-lint, built on first use
 	$(GOLANGCI) run --allow-serial-runners ./...
 
+# A function that only tests call belongs into a test file. deadcode exits with 0 whatever it finds.
+.PHONY: check-dead
+check-dead: $(DEADCODE) ## Fail when no program can reach a function
+	@dead=$$($(DEADCODE) ./cmd/... ./hack/...) && test -z "$$dead" || { echo "$$dead"; exit 1; }
+
 # It needs Go's vulnerability database, so the gate does not run it. govulncheck cannot accept a report; hack/vulncheck does.
 .PHONY: vulncheck
 vulncheck: $(GOVULNCHECK) ## Fail when a program calls code with a known vulnerability (VULNDB=DIR or URL, for a copy of the database)
@@ -361,7 +369,7 @@ check-generated: ## Fail when a generated file is not current
 	own add -A . && after=$$(own write-tree) && \
 	own diff --exit-code "$$before" "$$after" || { echo 'generated files are not current (make generate)'; exit 1; }
 
-CHECKS := check-fmt check-mod lint vet check-generated
+CHECKS := check-fmt check-mod lint vet check-dead check-generated
 
 # Cheap steps come first. check-readme runs the demos.
 CI_STEPS := $(CHECKS) check-readme test-all test-apiserver test-install test-race test-argocd
@@ -383,7 +391,7 @@ define steps
 endef
 
 .PHONY: check
-check: ## Check format, go.mod, lint, vet and generated files, without running tests
+check: ## Check format, go.mod, lint, vet, dead code and generated files, without running tests
 	+$(call steps,$(CHECKS))
 
 # A fixed seed gives a commit the same verdict each time. The test targets alone draw at random.
@@ -449,6 +457,11 @@ $(FREEZE):
 	@rm -rf '$@.tmp' && mkdir -p '$@.tmp'
 	GOBIN='$(CURDIR)/$@.tmp' GOOS= GOARCH= $(GO) install github.com/charmbracelet/freeze@$(FREEZE_VERSION)
 	@mv '$@.tmp/freeze' '$@' && rmdir '$@.tmp'
+
+$(DEADCODE):
+	@rm -rf '$@.tmp' && mkdir -p '$@.tmp'
+	GOBIN='$(CURDIR)/$@.tmp' GOOS= GOARCH= $(GO) install golang.org/x/tools/cmd/deadcode@$(DEADCODE_VERSION)
+	@mv '$@.tmp/deadcode' '$@' && rmdir '$@.tmp'
 
 $(GOVULNCHECK):
 	@rm -rf '$@.tmp' && mkdir -p '$@.tmp'

@@ -38,10 +38,7 @@ type advisor struct {
 // advisor collects the flags that the user typed, so that suggested commands can repeat them. Settings from .apl.yaml
 // are left out, because the next command reads that file too.
 func (c *command) advisor() advisor {
-	a := advisor{root: c.cmd.Root(), repo: c.repo}
-	if ctx := c.cmd.Context(); ctx != nil {
-		a.typed, _ = ctx.Value(commandLine{}).([]string)
-	}
+	a := advisor{root: c.cmd.Root(), repo: c.repo, typed: c.env.Args}
 	a.environments = typedFlags(c.cmd.Flags(), "apps", "tenants", "defaults")
 	a.charts = typedChartFlags(c.cmd)
 	a.roots = c.rootFlags()

@@ -1,7 +1,6 @@
 package plugin
 
 import (
-	"context"
 	"strings"
 	"testing"
 
@@ -21,8 +20,7 @@ func advisorOf(t *testing.T, args ...string) advisor {
 	if err := cmd.ParseFlags(rest); err != nil {
 		t.Fatal(err)
 	}
-	cmd.SetContext(context.WithValue(t.Context(), commandLine{}, args))
-	c := command{cmd: cmd}
+	c := command{cmd: cmd, env: Env{Args: args}}
 	c.repo.dir = c.flagValue("repo")
 	return c.advisor()
 }

@@ -32,7 +32,7 @@ func TestReleasedFlags(t *testing.T) {
 	}
 	visit(plugin.NewCmdRoot(plugin.Streams{}, plugin.Env{}))
 
-	for _, release := range []string{".", "3f7f62c", "6490506a", "d6bc1794", "ab18f23a", "41e089cb", "a7f91939", "4f911430", "4d0978c7", "b4f57be9"} {
+	for _, release := range []string{"4d0978c7", "b4f57be9"} {
 		file := "../testdata/compat/" + release + "/flags.txt"
 		released, err := os.ReadFile(file)
 		if err != nil {

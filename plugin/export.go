@@ -164,7 +164,7 @@ func (o *exportOptions) toRepo(ctx context.Context, in export.Input) error {
 	}
 	in.Files, in.Config, in.Paths = repo, config, report.Distinct(files, func(f check.File) string { return f.Path })
 	if !o.repo.noCommit {
-		in.Files = move.WorkTree{Repo: repo}
+		in.Uncommitted = move.WorkTree{Repo: repo}.Uncommitted
 	}
 	in.Repo = &check.Input{Files: files, Read: tree.Read, Config: config, Detector: in.Detector}
 	plan, err := export.New(ctx, in, o.wanted)

@@ -184,8 +184,7 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 	if err := o.complete(apps); err != nil {
 		return err
 	}
-	rawArgs, _ := ctx.Value(commandLine{}).([]string) // the command line before its flags were parsed
-	if err := o.checkAcceptIntroduced(rawArgs, apps); err != nil {
+	if err := o.checkAcceptIntroduced(o.env.Args, apps); err != nil {
 		return err
 	}
 	if o.backupPlace() == "" {

@@ -31,11 +31,6 @@ type reconcileOptions struct {
 	restore                         bool
 }
 
-// NewCmdReconcile returns the command kubectl apl reconcile for offline use. It takes all inputs from flags.
-func NewCmdReconcile(streams Streams, env Env) *cobra.Command {
-	return newCmdReconcile(streams, env, nil)
-}
-
 func newCmdReconcile(streams Streams, env Env, connection *connection) *cobra.Command {
 	o := &reconcileOptions{command: newCommand(streams, env, nil)}
 	f := o.define(o.run, &cobra.Command{

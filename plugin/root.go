@@ -9,7 +9,6 @@ import (
 	"io"
 	"runtime/debug"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -42,6 +41,8 @@ type Env struct {
 	// memory. If it is empty, they run in this process: each source still fails after a minute, but nothing bounds its
 	// memory, and a hostile one can end the process.
 	Executable string
+	// Args holds the arguments as they were typed, since parsing loses their order. Main sets it.
+	Args []string
 }
 
 // Exit codes. They follow kubectl diff.
@@ -53,9 +54,6 @@ const (
 
 // errFindings makes Main return ExitFinding without a message. The command has already printed its result.
 var errFindings = errors.New("findings")
-
-// commandLine is the context key of the raw arguments. Parsing loses the order of flags and arguments.
-type commandLine struct{}
 
 // Main runs the command with the given arguments, which exclude the program's name. It returns the exit code, and
 // prints any error to streams.ErrOut. It also reconfigures the process's standard logger and garbage collector.
@@ -71,11 +69,12 @@ func Main(ctx context.Context, args []string, streams Streams, env Env) int {
 	showHelmWarnings(streams.ErrOut)
 	ctx = fetch.WithRun(ctx, &fetch.Run{Progress: streams.fetchProgress(ctx)})
 
+	env.Args = args
 	root := NewCmdRoot(streams, env)
 	root.SetArgs(args)
 	err := insteadOfCommand(ctx, args)
 	if err == nil {
-		err = root.ExecuteContext(context.WithValue(ctx, commandLine{}, args))
+		err = root.ExecuteContext(ctx)
 	}
 	switch code, isJobCode := errors.AsType[exitCodeError](err); {
 	case isJobCode:
@@ -140,17 +139,4 @@ func NewCmdRoot(streams Streams, env Env) *cobra.Command {
 		newCmdOptions(), NewCmdVersion(streams, env))
 	suggestCommands(cmd)
 	return cmd
-}
-
-// AsksCluster reports whether a command uses the connection flags.
-//
-// Deprecated: every command accepts them, and kubectl apl options lists them.
-func AsksCluster(cmd *cobra.Command) bool {
-	offline := []string{
-		"validate", "settings", "values", "schema diff", "schema editor", "explain", "reconcile", "webhook", "version",
-		"get", "history",
-	}
-	return cmd == nil || !slices.ContainsFunc(offline, func(name string) bool {
-		return strings.Contains(cmd.CommandPath()+" ", " "+name+" ")
-	})
 }

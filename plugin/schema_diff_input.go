@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
-	"github.com/kubectl-apl/kubectl-apl/internal/check/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -156,7 +155,6 @@ func (o *schemaDiffOptions) compare(ctx context.Context, in drift.Input, folders
 	definitions := &cause.Repo{Files: repo, Cluster: facts.Cluster{KubeVersion: known.KubeVersion}}
 	const isForThisCluster = true // so a kind that the cluster does not serve is refused
 	server := known.Server(&apicheck.Server{}, isForThisCluster)
-	checker := definitions.Checker(server)
-	in.Gate = gate.Gate(checker) // a type conversion: a Gate holds the settings of a Checker
+	in.Checker = definitions.Checker(server, known)
 	return drift.Compare(ctx, in)
 }

@@ -245,6 +245,7 @@ func (o *validateOptions) checkPlatform(ctx context.Context, in check.Input, t *
 // input returns the input that the checks of the values repo and the checks of the environments share.
 func (o *validateOptions) input(t *repotree.Tree) (in check.Input, err error) {
 	in.Read, in.Detector = t.Read, secret.New()
+	in.Cluster = o.known
 	in.Server = o.known.Server(&apicheck.Server{}, false) // An environment can be on any cluster.
 	in.Config, err = t.Config()
 	if err != nil {

@@ -50,7 +50,7 @@ func (o *validateOptions) checkEnvironments(ctx context.Context, in check.Input,
 	r := environments.Renderer{
 		Repos: store, Detector: in.Detector, Helm: o.helm, SkipRender: o.skipRender,
 		KubeVersion: o.known.RenderVersion(), APIVersions: o.known.APIVersions,
-		Checker: cause.Checker{Server: in.Server, KubeVersion: o.known.KubeVersion},
+		Checker: cause.Checker{Server: in.Server, Cluster: in.Cluster, KubeVersion: o.known.KubeVersion},
 	}
 	if !o.skipCharts {
 		r.Charts, r.Checkout = &move.ChartCache{Store: store, Helm: o.helm}, in.Charts

@@ -52,9 +52,6 @@ type valuesOptions struct {
 	finished outcome
 }
 
-// NewCmdValues returns the command kubectl apl values, without a cluster for --wait.
-func NewCmdValues(streams Streams, env Env) *cobra.Command { return newCmdValues(streams, env, nil) }
-
 func newCmdValues(streams Streams, env Env, connection *connection) *cobra.Command {
 	o := &valuesOptions{repoOptions: repoOptions{command: newCommand(streams, env, connection)}}
 	f := o.define(o.run, &cobra.Command{

@@ -68,8 +68,9 @@ func checkFlag(cmd *cobra.Command, name, value string) error {
 			return fmt.Errorf("validate has no format %q", value)
 		}
 	case name == "--fail-on":
-		_, err := finding.ParseFailOn(value)
-		return err
+		if !slices.Contains(finding.FailOns(), value) {
+			return fmt.Errorf("--fail-on has no value %q", value)
+		}
 	case !strings.HasPrefix(name, "--") || cmd.Flags().Lookup(name[2:]) == nil:
 		return fmt.Errorf("there is no flag %s", name)
 	}

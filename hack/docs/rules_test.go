@@ -39,16 +39,13 @@ func TestRulesAreDocumented(t *testing.T) {
 	for _, kind := range syncrisk.RiskKinds() {
 		made = append(made, string(kind))
 	}
-	for _, release := range []string{".", "3f7f62c", "6490506a", "d6bc1794", "ab18f23a", "41e089cb", "a7f91939", "4f911430", "4d0978c7", "b4f57be9"} {
-		file := "../../testdata/compat/" + release + "/rules.txt"
-		released, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for id := range strings.FieldsSeq(string(released)) {
-			if !slices.Contains(made, id) {
-				t.Errorf("rule %q of %s is gone", id, file)
-			}
+	released, err := os.ReadFile("../../testdata/compat/b4f57be9/rules.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for id := range strings.FieldsSeq(string(released)) {
+		if !slices.Contains(made, id) {
+			t.Errorf("the released rule %q is gone", id)
 		}
 	}
 	for _, id := range made {

@@ -76,7 +76,7 @@ func Collect(ctx context.Context, deps Deps, request CollectRequest) (result Col
 		}
 	}
 	if deps.Charts != nil {
-		in.Repo = reviewedRepo{r.repo, r.submissionReviewer(request, in)}
+		in.Reviewer = r.submissionReviewer(request, in)
 	}
 	plan, err := collect.New(ctx, in)
 	if err != nil {

@@ -95,7 +95,7 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 		liveApp: in.liveApp, recorded: in.recorded, newCluster: request.Restore,
 		chartsLackHistory: request.ChartsLackHistory, acceptedRisks: request.AcceptRisks, acceptedSecrets: request.Options.AcceptSecrets}
 	if deps.Charts != nil {
-		in.Repo = chartedRepo{reviewedRepo{r.repo, review}, review}
+		in.Reviewer = review
 	}
 	var controller *unattended // nil if a person runs the command
 	if fromOperator && request.History != nil {

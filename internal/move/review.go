@@ -14,7 +14,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -64,18 +63,6 @@ type reviewer struct {
 	missing []chart.Source
 	// The run has spent these times so far. Apps without overrides have their own time to render, so they cause no other's hold.
 	fetching, judging, judgingPlain time.Duration
-}
-
-// reviewedRepo is a repo whose plans check each app that they change.
-type reviewedRepo struct {
-	*gitrepo.Repo
-	repofiles.Reviewer
-}
-
-// chartedRepo is a reviewedRepo whose plans can also load the charts of an app.
-type chartedRepo struct {
-	reviewedRepo
-	repofiles.ChartLoader
 }
 
 // change is an app in HEAD, and after a plan.

@@ -40,7 +40,7 @@ func (r *reviewer) within(ctx context.Context, spent *time.Duration) (_ context.
 // Chart implements cause.Charts, but not for concurrent use.
 func (r *reviewer) Chart(ctx context.Context, source chart.Source) (*chart.Chart, error) {
 	if r.isCached(ctx, source) {
-		loaded, err := r.offline.Chart(fetch.CacheOnly(ctx), source)
+		loaded, err := r.offline.Chart(ctx, source)
 		if err == nil && loaded.Incomplete() == nil {
 			return loaded, nil
 		}
@@ -55,12 +55,12 @@ func (r *reviewer) isCached(ctx context.Context, source chart.Source) bool {
 	if r.store.Local(source) || !fetch.IsExactVersion(appspec.ShortRevision(source.Revision)) {
 		return false
 	}
-	_, err := r.store.Locate(fetch.CacheOnly(ctx), source)
+	_, err := r.store.CacheOnly().Locate(ctx, source)
 	return err == nil
 }
 
 // AppCharts returns the chart of an app before and after the changes. A chart that is not available is nil. AppCharts
-// implements repofiles.ChartLoader.
+// implements repofiles.Reviewer.
 func (r *reviewer) AppCharts(ctx context.Context, id app.ID, changes []gitrepo.Change) (before, after *chart.Chart) {
 	c := r.readChange(ctx, id, changes)
 	if c.after.application == nil {
@@ -121,7 +121,7 @@ func (r *reviewer) prepare(ctx context.Context, source chart.Source) (err error)
 		return err
 	}
 	r.cache = &ChartCache{Store: r.store, Helm: r.helm}
-	r.offline = &ChartCache{Store: r.store, Helm: r.helm}
+	r.offline = &ChartCache{Store: r.store.CacheOnly(), Helm: r.helm}
 	r.rules = check.NewCustom(r.config, secret.New(), schema.NewCache(nil))
 	definitions := &cause.Repo{Files: r.inventory(ctx), Cluster: r.known}
 	// Read CRDs from the charts of other apps only for a user's change. A platform update can change those CRDs too, and
@@ -129,7 +129,7 @@ func (r *reviewer) prepare(ctx context.Context, source chart.Source) (err error)
 	if r.submitted {
 		definitions.Charts = r
 	}
-	r.checker = definitions.Checker(r.known.Server(&apicheck.Server{}, true))
+	r.checker = definitions.Checker(r.known.Server(&apicheck.Server{}, true), r.known)
 	return nil
 }
 

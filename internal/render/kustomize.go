@@ -28,13 +28,6 @@ func KustomizationFiles() []string {
 // IsKustomization reports whether a file name is one of those.
 func IsKustomization(name string) bool { return slices.Contains(KustomizationFiles(), name) }
 
-// KustomizeRepos is implemented by the Repos that can serve all that a kustomization needs. With others, the build
-// options are unknown, and a file at a URL is not supported.
-type KustomizeRepos interface {
-	BuildOptions() kustomize.Flags
-	Download(ctx context.Context, url string) ([]byte, error)
-}
-
 // KustomizeBuilder returns the objects of the kustomization in a folder of a snapshot, as YAML.
 type KustomizeBuilder interface {
 	Build(ctx context.Context, snapshot kustomize.Snapshot, dir string) ([]string, error)

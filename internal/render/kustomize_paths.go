@@ -75,7 +75,7 @@ func (w *kustomizeWalk) addFile(from *kustomization, text []byte) string {
 func (w *kustomizeWalk) resolve(ctx context.Context, from *kustomization, entry string) (*kustomization, *includedFile) {
 	remote, isRemote := kustomize.ParseRemote(entry)
 	if isRemote && !remote.Certain {
-		text, err := w.download(ctx, entry)
+		text, err := w.loading.repos.Download(ctx, entry)
 		if err == nil && bytes.Contains(text, []byte("apiVersion")) {
 			return nil, w.include(ctx, from, entry)
 		}
@@ -120,21 +120,13 @@ func (w *kustomizeWalk) openRemote(ctx context.Context, from *kustomization, ent
 	return nil
 }
 
-func (w *kustomizeWalk) download(ctx context.Context, url string) ([]byte, error) {
-	repos, ok := w.loading.repos.(KustomizeRepos)
-	if !ok {
-		return nil, Unsupported("a file at a URL is not supported in a kustomization")
-	}
-	return repos.Download(ctx, url)
-}
-
 // include copies a file to the snapshot. It returns nil after an error, and for an empty entry.
 func (w *kustomizeWalk) include(ctx context.Context, from *kustomization, entry string) *includedFile {
 	if entry == "" {
 		return nil
 	}
 	if kustomize.IsWebAddress(entry) {
-		text, err := w.download(ctx, entry)
+		text, err := w.loading.repos.Download(ctx, entry)
 		if err != nil || !w.count(len(text)) {
 			w.skip(err)
 			return nil

@@ -81,8 +81,8 @@ func newKustomizeWalk(s *loading) *kustomizeWalk {
 		generated: map[string]func(context.Context, helmengine.Options) ([]byte, error){},
 	}
 	w.result.snapshot.IsOlder = !s.loader.ArgoCD.Has(argoversion.ClaimTemplateOption)
-	if repos, ok := s.repos.(KustomizeRepos); ok && s.PluginRuns == "" {
-		w.flags = repos.BuildOptions()
+	if s.PluginRuns == "" {
+		w.flags = s.repos.BuildOptions()
 	}
 	return w
 }

@@ -30,6 +30,10 @@ type Repos interface {
 	Source(ctx context.Context, source chart.Source) (Checkout, error)
 	// Repo returns the git repo of a source whose files are only referred to.
 	Repo(ctx context.Context, url, revision string) (Checkout, error)
+	// BuildOptions returns the options with which Argo CD runs Kustomize.
+	BuildOptions() kustomize.Flags
+	// Download returns a file that a kustomization names by its URL.
+	Download(ctx context.Context, url string) ([]byte, error)
 }
 
 // Checkout is a repo or an archive at one revision.

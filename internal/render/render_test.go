@@ -18,6 +18,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/runner"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -41,6 +42,12 @@ func (r *repo) ReadFile(name string) ([]byte, error) {
 
 func (r *repo) Repo(context.Context, string, string) (render.Checkout, error) {
 	return render.Checkout{Files: r, Dir: ".", Revision: "abcdef0123456789"}, nil
+}
+
+func (*repo) BuildOptions() kustomize.Flags { return kustomize.Flags{} }
+
+func (*repo) Download(context.Context, string) ([]byte, error) {
+	return nil, render.Unsupported("a file at a URL is not supported in a kustomization")
 }
 
 func (r *repo) Source(ctx context.Context, source chart.Source) (render.Checkout, error) {

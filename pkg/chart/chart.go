@@ -16,7 +16,6 @@ import (
 	"helm.sh/helm/v3/pkg/chartutil"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
-	"github.com/kubectl-apl/kubectl-apl/internal/render/helmsdk"
 )
 
 // HelmVersion is the version of the Helm 3 library, which is used unless Chart.For selects Helm 4.
@@ -43,8 +42,6 @@ type Chart struct {
 		sync.Once
 		versions *[]string // a pointer, since Chart was released as a comparable type
 	}
-
-	varied [helmsdk.Chance + 1]atomic.Bool // which variances its renders have had
 
 	validDocuments atomic.Pointer[digests] // the large documents of an earlier render that succeeded
 

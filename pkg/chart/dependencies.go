@@ -107,7 +107,7 @@ func hidesPackage(dir, name string) bool {
 func (s *Store) dependency(ctx context.Context, parent *Located, source Source) (*Chart, error) {
 	path, local := strings.CutPrefix(source.RepoURL, "file://")
 	if !local {
-		found, err := s.locateDependency(ctx, source)
+		found, err := s.LocateDependency(ctx, source)
 		if err != nil {
 			return nil, err
 		}
@@ -123,8 +123,9 @@ func (s *Store) dependency(ctx context.Context, parent *Located, source Source) 
 	return sub, err
 }
 
-// locateDependency makes a dependency from a repository or a registry available on disk.
-func (s *Store) locateDependency(ctx context.Context, source Source) (*Located, error) {
+// LocateDependency makes a dependency from a repository or a registry available on disk, as Helm does.
+// Locate does what Argo CD does for an Application. The two differ in aliases and in the meaning of oci://.
+func (s *Store) LocateDependency(ctx context.Context, source Source) (*Located, error) {
 	url, err := s.helm.resolveAlias(source.RepoURL)
 	if err != nil {
 		return nil, err

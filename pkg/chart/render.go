@@ -116,7 +116,6 @@ func (c *Chart) render(ctx context.Context, in Rendering) ([]Document, error) {
 	case err != nil:
 		return nil, fmt.Errorf("%w: %w", ErrRender, redactTemplateError(own, err))
 	}
-	c.varied[rendered.Variance].Store(true)
 	return c.documents(ctx, in, own, rendered.Documents)
 }
 

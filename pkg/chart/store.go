@@ -40,7 +40,7 @@ type Store struct {
 	helm    helmConfig
 	trust   trust.Policy
 
-	trees concurrent.Cache[string, *storedTree]
+	trees *concurrent.Cache[string, *storedTree]
 	// run is for a context that has none.
 	run *fetch.Run
 }
@@ -70,11 +70,6 @@ func WithCache(dir string) Option { return func(s *Store) { s.cache = cache{dir:
 // WithGit sets the git client. Without one, fetching a git source fails with ErrUnreachable.
 func WithGit(git Git) Option { return func(s *Store) { s.git = git } }
 
-// WithHTTP sets the HTTP client, but replaces its redirect policy. The default uses the environment's proxy settings.
-func WithHTTP(client *http.Client) Option {
-	return func(s *Store) { s.http = withSafeRedirects(client) }
-}
-
 // WithOffline disables network access.
 func WithOffline() Option { return func(s *Store) { s.offline = true } }
 
@@ -86,17 +81,24 @@ func WithHelmConfig(repositories, registry string) Option {
 	return func(s *Store) { s.helm = helmConfig{repositories, registry} }
 }
 
-// WithTrust limits which URLs get the user's credentials. The git client needs the same policy. Only this module can
-// make one.
+// WithTrust limits which URLs get the user's credentials. The git client needs the same policy.
 func WithTrust(policy trust.Policy) Option { return func(s *Store) { s.trust = policy } }
 
 // NewStore returns a Store. It does no I/O.
 func NewStore(options ...Option) *Store {
 	s := &Store{http: withSafeRedirects(&http.Client{}), helm: defaultHelmConfig(), run: &fetch.Run{}}
+	s.trees = &concurrent.Cache[string, *storedTree]{}
 	for _, option := range options {
 		option(s)
 	}
 	return s
+}
+
+// CacheOnly returns a Store that is offline, and otherwise the same.
+func (s *Store) CacheOnly() *Store {
+	offline := *s
+	offline.offline = true
+	return &offline
 }
 
 // Local reports whether the source's chart comes from the local folder, unless that lacks its revision.
@@ -108,9 +110,6 @@ func (s *Store) Local(source Source) bool { return s.folder != nil && source.kin
 //
 // The error wraps ErrNotFound, ErrOffline, ErrUnreachable or ErrUnfit, and never contains credentials.
 func (s *Store) Locate(ctx context.Context, source Source) (found *Located, err error) {
-	if fetch.IsDependency(ctx) {
-		return s.locateDependency(ctx, source)
-	}
 	if folder := s.folderFor(ctx, source); folder != nil {
 		found, err = s.inFolder(ctx, *folder, source)
 	}
@@ -182,13 +181,13 @@ type storedTree struct{ dir, origin, note string }
 func (s *Store) tree(ctx context.Context, source reference) (*storedTree, error) {
 	key := s.key(source)
 	// A lookup that failed without credentials can succeed once the URL is trusted.
-	attempt := fmt.Sprint(key, source.byHelm, source.trust.Allows(source.RepoURL), s.isOfflineFor(ctx, source))
+	attempt := fmt.Sprint(key, source.byHelm, source.trust.Allows(source.RepoURL), s.isOfflineFor(source))
 	return s.trees.Try(attempt, func() (*storedTree, error) { return s.lookUp(ctx, source, key) })
 }
 
-func (s *Store) isOfflineFor(ctx context.Context, source reference) bool {
+func (s *Store) isOfflineFor(source reference) bool {
 	isOtherHost := s.hosts != nil && !s.hosts(source.RepoURL)
-	return s.offline || fetch.IsCacheOnly(ctx) || isOtherHost
+	return s.offline || isOtherHost
 }
 
 // key returns the cache key of a source. It omits the path, so charts of one repo share a checkout.
@@ -201,7 +200,7 @@ func (s *Store) lookUp(ctx context.Context, source reference, key string) (*stor
 	if s.cache.dir == "" {
 		return nil, fmt.Errorf("%w: no cache folder to download into", ErrUnreachable)
 	}
-	if s.isOfflineFor(ctx, source) {
+	if s.isOfflineFor(source) {
 		return s.fromCache(source, key)
 	}
 	if cached, err := s.fromCache(source, key); err == nil && source.isPinned() && s.cache.hasIntact(filepath.Base(cached.dir)) {

@@ -14,17 +14,17 @@ import (
 
 // Edit renders an app with its old and its edited custom values, and returns sorted findings for what the edit breaks.
 // The given app holds the edited values, and must have an Application. The before argument holds the old values, or is nil.
-func (c *Custom) Edit(ctx context.Context, g gate.Gate, loaded *chart.Chart, a apps.App, before *values.Document) ([]finding.Finding, gate.Counts) {
+func (c *Custom) Edit(ctx context.Context, checker cause.Checker, loaded *chart.Chart, a apps.App, before *values.Document) ([]finding.Finding, gate.Counts) {
 	source, err := a.Application.ChartSource()
 	if err != nil || !renderable(source, loaded) {
 		return nil, gate.Counts{}
 	}
 	check := c.newCheck(a.ID, a.Application)
-	cluster := facts.Cluster{KubeVersion: g.KubeVersion, APIVersions: facts.Behind(g.Server).APIVersions}
+	cluster := facts.Cluster{KubeVersion: checker.KubeVersion, APIVersions: checker.Cluster.APIVersions}
 	edited := cause.NewApp(a, loaded, cluster)
 	a.Custom = before // a is a copy, so the caller keeps the edited values.
 	old := cause.NewApp(a, loaded, cluster)
-	result, err := cause.Checker(g).CheckChange(ctx, old, edited)
+	result, err := checker.CheckChange(ctx, old, edited)
 	if err != nil {
 		_, errBefore := old.Try(ctx)
 		wasAlreadyBroken := errBefore != nil && ctx.Err() == nil

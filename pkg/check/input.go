@@ -3,6 +3,7 @@ package check
 import (
 	"context"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -33,6 +34,8 @@ type Input struct {
 	// Server judges rendered objects and manifests. If it is nil, manifests are checked for names and types only. It is
 	// an input because the webhook, which shares these rules, must not link the API server's code.
 	Server dryrun.Server
+	// Cluster holds the facts that the Server was made with.
+	Cluster facts.Cluster
 	// History tells which overrides are stale. If it is nil, that is reported as unknown.
 	History *filelog.Log
 }

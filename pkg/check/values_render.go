@@ -26,7 +26,7 @@ func (r *run) newChecker() cause.Checker {
 		repo.Charts = r.in.Charts
 		repo.Cluster = r.renderedFor()
 	}
-	return repo.Checker(r.in.Server)
+	return repo.Checker(r.in.Server, r.in.Cluster)
 }
 
 // renderedFor returns the cluster that a run with Options.Render renders the apps for.

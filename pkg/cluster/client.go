@@ -57,9 +57,6 @@ type Client struct {
 // Option configures a Client.
 type Option func(*Client)
 
-// WithChunk sets the number of objects per list request. The default is 500, as in kubectl.
-func WithChunk(size int64) Option { return func(c *Client) { c.chunk = size } }
-
 // New returns a Client for config without making a request. It returns an error if config is invalid.
 //
 // config.Timeout limits each request. The default is 30 seconds, or five minutes for the first request if a credential

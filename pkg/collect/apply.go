@@ -8,25 +8,13 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
-	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/submission"
 )
 
 // RuleChanged is the rule ID of the warning that a submission changed while it was being collected.
 const RuleChanged = "submission-changed"
-
-// Carry writes the custom files and commits only those. With keep, it leaves them uncommitted in the work tree. It
-// makes no commit if an interrupted run already committed them. It returns the repo's errors.
-//
-// Deprecated: Pass Changes and Message to gitrepo.Repo.Land, and set Commit.
-func (p *Plan) Carry(ctx context.Context, repo Repo, keep bool) error {
-	r, err := commit.Apply(ctx, repo, commit.Plan{Changes: p.Changes(), Message: p.Message(), NoCommit: keep})
-	p.Commit = r.Commit
-	return commit.Failure(err)
-}
 
 // Message returns the commit message, which lists each app and its submitter.
 func (p *Plan) Message() string {
@@ -44,19 +32,6 @@ func (p *Plan) Message() string {
 		title = finding.Count(len(lines), "app")
 	}
 	return "Take submitted custom values of " + title + "\n\nWritten by kubectl apl collect. Each custom file is what was submitted, to the letter.\n\n" + strings.Join(lines, "")
-}
-
-// Push pushes the commit that Carry made. If there is none, it pushes the branch, which completes an earlier failed
-// push. It returns the errors of package gitrepo. gitrepo.ErrNotPushed means that the commit exists only locally.
-//
-// Deprecated: Use gitrepo.Repo.Push.
-func (p *Plan) Push(ctx context.Context, repo Repo) error {
-	r := commit.Result{Commit: p.Commit}
-	err := r.Push(ctx, repo)
-	if r.Pushed != nil {
-		p.Commit, p.Pushed = r.Commit, migrate.NewPushed(*r.Pushed)
-	}
-	return err
 }
 
 // Mark records in each collected submission the commit that contains its values. With keep, it marks only those whose

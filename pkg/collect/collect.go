@@ -8,6 +8,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/excepted"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/admission"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -101,6 +103,8 @@ type Input struct {
 	Judge       *admission.Judge
 	Catalog     *catalog.Catalog
 	Repo        Repo
+	// Reviewer checks each submission against the app's chart. It is nil if the command has no charts.
+	Reviewer repofiles.Reviewer
 	// Config is the repo's .apl.yaml.
 	Config *config.Config
 	// Accept lists the apps whose custom file may be replaced by a submission without a base digest. It has no effect on a
@@ -117,8 +121,7 @@ type Repo interface {
 	Head() (gitrepo.Head, error)
 	Check(ctx context.Context, changes []gitrepo.Change, keep bool) error
 	Delegates(ctx context.Context, changes []gitrepo.Change) ([]string, error)
-	Land(ctx context.Context, changes []gitrepo.Change, message string, keep bool) (hash string, err error)
-	Push(ctx context.Context, commit string, inputs []string) (gitrepo.Pushed, error)
+	excepted.History
 }
 
 // Cluster reads and writes the ConfigMaps of submissions. *cluster.Client implements it.

@@ -56,18 +56,24 @@ func (m *memory) Check(context.Context, []gitrepo.Change, bool) error { return m
 
 func (m *memory) Delegates(context.Context, []gitrepo.Change) ([]string, error) { return nil, nil }
 
-func (m *memory) Land(_ context.Context, changes []gitrepo.Change, _ string, _ bool) (string, error) {
-	for _, c := range changes {
+// land commits the files of a plan, if it has any.
+func (m *memory) land(p *collect.Plan) error {
+	if len(p.Changes()) == 0 {
+		return nil
+	}
+	for _, c := range p.Changes() {
 		m.files[c.Path] = string(c.Data)
 	}
 	m.commits++
 	head, err := m.Head()
-	return head.Commit, err
+	p.Commit = head.Commit
+	return err
 }
 
-func (m *memory) Push(context.Context, string, []string) (gitrepo.Pushed, error) {
-	return gitrepo.Pushed{}, gitrepo.ErrNoUpstream
-}
+// LastChange finds no commit, because the repo has no history.
+func (*memory) LastChange(context.Context, ...string) (string, error) { return "", nil }
+
+func (*memory) FileAt(context.Context, string, string) ([]byte, bool, error) { return nil, false, nil }
 
 // inbox is a namespace of ConfigMaps in memory, which keeps the API server's preconditions.
 type inbox struct {
@@ -269,7 +275,7 @@ func TestUnwritable(t *testing.T) {
 	in.put(submitted("", "pages: 2\n", submission.Digest("pages: 1\n")))
 	in.put(submitted("b", "pages: 2\n", submission.Digest("pages: 1\n")))
 	p := plan(t, repo, in)
-	if err := errors.Join(p.Carry(t.Context(), repo, false), p.Mark(t.Context(), in, false)); err != nil {
+	if err := errors.Join(repo.land(p), p.Mark(t.Context(), in, false)); err != nil {
 		t.Fatal(err)
 	}
 	for _, o := range in.objects {
@@ -368,7 +374,7 @@ func TestTwoRuns(t *testing.T) {
 				if run == 0 {
 					in.between = func() { tc.between(in) }
 				}
-				if err := errors.Join(p.Carry(t.Context(), repo, false), p.Mark(t.Context(), in, false)); err != nil {
+				if err := errors.Join(repo.land(p), p.Mark(t.Context(), in, false)); err != nil {
 					t.Fatal(err)
 				}
 				if p.Blocked() || run == 2 && len(p.Submissions) > 0 {

@@ -86,8 +86,7 @@ func (s *Submission) refuseUnreadable(err error) {
 // refuseChangedSecrets refuses a submission that has another value than git at a place that .apl.yaml excepts. The
 // webhook admits it, because it does not know the custom file.
 func (s *Submission) refuseChangedSecrets(ctx context.Context, in Input) error {
-	history, _ := in.Repo.(excepted.History)
-	guard := excepted.Guard{Config: in.Config, Detector: in.Judge.Detector, Read: in.Repo.HeadFile, History: history}
+	guard := excepted.Guard{Config: in.Config, Detector: in.Judge.Detector, Read: in.Repo.HeadFile, History: in.Repo}
 	result, err := guard.Check(ctx, excepted.Update{App: s.id, File: submission.Key, Text: []byte(s.text)})
 	if err != nil && ctx.Err() == nil {
 		s.refuseUnreadable(err)

@@ -10,7 +10,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -160,10 +159,9 @@ func (p *Plan) checkWritable(ctx context.Context, in Input) error {
 	return nil
 }
 
-// review refuses each submission with which its app cannot sync, if the repo can tell.
+// review refuses each submission with which its app cannot sync.
 func (p *Plan) review(ctx context.Context, in Input) error {
-	reviewer, ok := in.Repo.(repofiles.Reviewer)
-	if !ok {
+	if in.Reviewer == nil {
 		return nil
 	}
 	for i := range p.Submissions {
@@ -171,7 +169,7 @@ func (p *Plan) review(ctx context.Context, in Input) error {
 		if s.Action != Take {
 			continue
 		}
-		findings, err := reviewer.Review(ctx, s.id, []gitrepo.Change{s.change()})
+		findings, err := in.Reviewer.Review(ctx, s.id, []gitrepo.Change{s.change()})
 		if err != nil {
 			return fmt.Errorf("check the values of %s: %w", s.App, err)
 		}

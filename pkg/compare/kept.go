@@ -15,13 +15,9 @@ const ruleKept = "field-kept"
 
 // served compares a live object with the result of a dry run. A field that only another manager keeps counts as removed.
 func (o *objectComparer) served(ctx context.Context, run livefields.DryRun) (*Object, error) {
-	var kept livefields.Kept
-	if patcher, canPatch := o.Cluster.(livefields.Patcher); canPatch {
-		var err error
-		kept, err = livefields.KeptIn(ctx, patcher, run)
-		if err != nil {
-			return nil, err
-		}
+	kept, err := livefields.KeptIn(ctx, o.Cluster, run)
+	if err != nil {
+		return nil, err
 	}
 	before, after := run.Left.Served(kept.Without(run.Applied), run.Live)
 	object := o.object(run.Left.ID, before, after, o.masker)

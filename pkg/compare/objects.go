@@ -25,6 +25,8 @@ const parallel = 8
 
 // Cluster reads live objects. cluster.Client implements it.
 type Cluster interface {
+	// PatchObject is only called for a dry run.
+	livefields.Patcher
 	// Live returns the live object that has the given object's apiVersion, kind, namespace and name. The error wraps a
 	// sentinel error of package cluster.
 	Live(ctx context.Context, object map[string]any) (map[string]any, error)

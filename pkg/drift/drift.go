@@ -8,7 +8,7 @@
 package drift
 
 import (
-	"github.com/kubectl-apl/kubectl-apl/internal/check/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -29,8 +29,8 @@ type Input struct {
 	KubeVersion string
 	Schemas     *schema.Cache
 	Secrets     *secret.Detector
-	// Gate judges the objects of the apps that are rendered. Its zero value leaves them unchecked.
-	Gate gate.Gate
+	// Checker judges the objects of the apps that are rendered. Its zero value leaves them unchecked.
+	Checker cause.Checker
 }
 
 // Source is a chart and the origin that the report shows for it.

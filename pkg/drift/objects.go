@@ -13,12 +13,12 @@ import (
 // tryNew renders the app on the new chart, as helmtemplate.Input.Try does, and reports the API server's refusals.
 func (u *appCheck) tryNew(ctx context.Context) (cause.App, error) {
 	after := u.trial(u.in.New)
-	if u.in.Gate.Server == nil {
+	if u.in.Checker.Server == nil {
 		var err error
 		after.Input, err = after.Try(ctx)
 		return after, err
 	}
-	result, err := cause.Checker(u.in.Gate).CheckChange(ctx, u.trial(u.in.Old), after)
+	result, err := u.in.Checker.CheckChange(ctx, u.trial(u.in.Old), after)
 	if err == nil {
 		u.objects = result.Report()
 		u.reportObjects(result)

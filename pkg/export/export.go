@@ -59,6 +59,8 @@ type Input struct {
 	ArgoCD string
 	// Files is the target of the export, or nil when exporting to standard output.
 	Files Files
+	// Uncommitted reports whether a file differs from HEAD. It is nil unless the export is committed to a repo.
+	Uncommitted func(path string) bool
 	// Paths lists the existing files. It must include every file that an earlier export may have written.
 	Paths []string
 	// Repo is the target values repo, if any. Objects that would fail validation there are refused.

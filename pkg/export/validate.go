@@ -12,10 +12,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// committing is implemented by a Files target whose changes will be committed. It is a separate interface, because
-// adding a method to Files would break callers.
-type committing interface{ Uncommitted(path string) bool }
-
 // compareFile sets the action by comparing the object with its existing file. Only an unedited export may be
 // overwritten: files written by users or by migrate take precedence. It returns an error if the file cannot be read.
 func (p *planner) compareFile(o object, out *Object) error {
@@ -27,7 +23,7 @@ func (p *planner) compareFile(o object, out *Object) error {
 		out.Action = Add
 	case decodesTo(existing, out.tree):
 		out.Action = Unchanged
-		if repo, ok := p.in.Files.(committing); ok && untouched(existing) && repo.Uncommitted(out.File) {
+		if p.in.Uncommitted != nil && untouched(existing) && p.in.Uncommitted(out.File) {
 			out.Action = Change // a killed run or --no-commit left the file uncommitted
 		}
 	case untouched(existing):

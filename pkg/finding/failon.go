@@ -1,10 +1,6 @@
 package finding
 
-import (
-	"fmt"
-	"slices"
-	"strings"
-)
+import "slices"
 
 // FailOn selects the findings that fail a run with exit code 1. An empty FailOn means FailOnError.
 type FailOn string
@@ -22,14 +18,6 @@ const (
 // FailOns lists the values of --fail-on, the default first.
 func FailOns() []string {
 	return []string{string(FailOnError), string(FailOnWarning), string(FailOnNever)}
-}
-
-// ParseFailOn parses the value of --fail-on.
-func ParseFailOn(text string) (FailOn, error) {
-	if !slices.Contains(FailOns(), text) {
-		return "", fmt.Errorf("--fail-on %q: use one of %s", text, strings.Join(FailOns(), ", "))
-	}
-	return FailOn(text), nil
 }
 
 // Fails reports whether any finding in the report fails the run.

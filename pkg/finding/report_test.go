@@ -85,19 +85,6 @@ func TestFails(t *testing.T) {
 	}
 }
 
-func TestParseFailOn(t *testing.T) {
-	for _, text := range finding.FailOns() {
-		if got, err := finding.ParseFailOn(text); err != nil || string(got) != text {
-			t.Errorf("%s: got %q, %v", text, got, err)
-		}
-	}
-	for _, text := range []string{"", "Error", "info"} {
-		if got, err := finding.ParseFailOn(text); err == nil {
-			t.Errorf("%q is no value of --fail-on: got %q", text, got)
-		}
-	}
-}
-
 func TestRuleURL(t *testing.T) {
 	const want = "https://github.com/kubectl-apl/kubectl-apl/blob/main/docs/rules/"
 	if diff := cmp.Diff(want+"values-schema.md", finding.Rule{ID: "values-schema"}.URL()); diff != "" {

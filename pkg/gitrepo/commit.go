@@ -34,18 +34,11 @@ func (r *Repo) Land(ctx context.Context, changes []Change, message string, keep 
 	return hash, fmt.Errorf("%s %d files: %w", verb, len(changes), err)
 }
 
-// Commit commits changes that Write has written.
-//
-// Deprecated: use Save, which does not rewrite files that are up to date.
-func (r *Repo) Commit(ctx context.Context, changes []Change, message string) (hash string, err error) {
-	return r.Save(ctx, changes, message)
-}
-
 // Save writes the changes, commits only them on the current branch, and returns the commit ID. Other staged changes
 // stay staged. If the commit fails, Save restores the files and their index entries. If it returns both an ID and an
 // error, the commit was made. A killed run leaves the files uncommitted; repeating the call completes it.
 //
-// Before it writes, Save can return ErrUnsafePath, ErrNothingToCommit, or a *RefusedError (see Ready and Dirty).
+// Before it writes, Save can return ErrUnsafePath, ErrNothingToCommit, or a *RefusedError.
 func (r *Repo) Save(ctx context.Context, changes []Change, message string) (hash string, err error) {
 	if message = strings.TrimSpace(message); message == "" {
 		return "", errors.New("the message is empty")

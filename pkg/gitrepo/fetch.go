@@ -41,14 +41,6 @@ type Remotes struct {
 // RemotesOption configures NewRemotes.
 type RemotesOption func(*Remotes)
 
-// WithRemotesEnviron sets the environment for git. The default is os.Environ.
-func WithRemotesEnviron(environ []string) RemotesOption {
-	return func(f *Remotes) { f.options = []Option{WithEnviron(environ)} }
-}
-
-// WithFetchLimit limits the download size of a fetch, in bytes. The default is 1 GiB.
-func WithFetchLimit(limit int64) RemotesOption { return func(f *Remotes) { f.limit = limit } }
-
 // WithRemotesTrust limits which URLs get the user's credentials. Only this module can make a policy.
 func WithRemotesTrust(policy trust.Policy) RemotesOption {
 	return func(f *Remotes) { f.trust = policy }

@@ -18,15 +18,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gitconfig"
 )
 
-// Ready returns a *RefusedError if the changes cannot be committed. It does not check for uncommitted work; see Dirty.
-func (r *Repo) Ready(ctx context.Context, changes []Change) error {
-	v, err := r.review(ctx, changes)
-	if err != nil {
-		return err
-	}
-	return refused(v.refusals)
-}
-
 // Delegates returns the reasons why committing the changes needs the git binary: hooks, signing, filters, or the
 // repository format. It returns nil if go-git could make the commit too, or if there is no git binary.
 func (r *Repo) Delegates(ctx context.Context, changes []Change) ([]string, error) {

@@ -93,11 +93,6 @@ func WithPushDefaults() Option {
 	}
 }
 
-// WithLockWait sets how long to wait for a lock that another process holds. The default is ten seconds.
-func WithLockWait(wait time.Duration) Option {
-	return func(r *Repo) { r.wait = wait }
-}
-
 func newRepo(options ...Option) *Repo {
 	r := &Repo{
 		env: os.LookupEnv, environ: os.Environ(), wait: 10 * time.Second, pushTries: 1,
@@ -188,6 +183,3 @@ func (r *Repo) Root() string { return r.root }
 
 // Prefix returns the opened folder relative to the root, with forward slashes. It returns "" for the root itself.
 func (r *Repo) Prefix() string { return r.prefix }
-
-// RedactURL masks the credentials of all URLs in text.
-func RedactURL(text string) string { return urlmask.Text(text) }

@@ -177,9 +177,9 @@ func testWriteThenCommit(t *testing.T, way Option) {
 	if err != nil {
 		t.Fatalf("Dirty: %v", err)
 	}
-	hash, err := r.Commit(ctx, list, "m")
+	hash, err := r.Save(ctx, list, "m")
 	if err != nil {
-		t.Fatalf("Commit: %v", err)
+		t.Fatalf("Save: %v", err)
 	}
 	diff(t, "it is on the branch", hash+"\n", repo.Git(t, "rev-parse", "main"))
 	diff(t, "flags are kept", "h a\nH b\nh kept\n", repo.Git(t, "ls-files", "-v"))

@@ -3,7 +3,6 @@ package gitrepo
 import (
 	"bytes"
 	"context"
-	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
@@ -78,17 +77,6 @@ func (s *state) matches(ctx context.Context, e entry, file Change) bool {
 	}
 	id, err := s.git.WithInput(string(file.Data)).Line(ctx, "hash-object", "--stdin", "--path="+file.Path)
 	return err == nil && id == e.id
-}
-
-// Dirty returns the sorted paths at which the changes would overwrite uncommitted work. A path is dirty if its content
-// in the work tree or the index matches neither HEAD nor the change. Deleted and untracked files are dirty; a change of
-// line endings is not.
-func (r *Repo) Dirty(ctx context.Context, changes []Change) ([]string, error) {
-	s, err := r.readState(ctx, changes)
-	if err != nil {
-		return nil, fmt.Errorf("find uncommitted changes: %w", err)
-	}
-	return s.dirty(ctx), ctx.Err()
 }
 
 func (s *state) dirty(ctx context.Context) []string {

@@ -9,6 +9,7 @@ import (
 	"context"
 	"errors"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -20,6 +21,7 @@ const Manager = "kubectl-apl-handoff"
 
 // Cluster is the cluster access that a handoff needs. *cluster.Client implements it.
 type Cluster interface {
+	liveapps.Lister
 	Live(ctx context.Context, object map[string]any) (map[string]any, error)
 	PatchObject(ctx context.Context, object map[string]any, patch []cluster.Operation, options cluster.WriteOptions) (map[string]any, error)
 	ListMetadata(ctx context.Context, group, kind string) ([]cluster.Metadata, error)

@@ -215,17 +215,6 @@ const (
 	Delete  StepName = "delete"
 )
 
-// Order returns a one-line description of each step, in order.
-func Order() []string {
-	return []string{
-		"mark resources that are not in git with Prune=false,Delete=false",
-		"turn off the old Application's auto-sync, then push",
-		"wait until the gitops Applications track every resource",
-		"remove the old Application's finalizer",
-		"delete the old Application",
-	}
-}
-
 // Refused reports whether the plan has an error or a refused app. Carry then changes nothing.
 func (p *Plan) Refused() bool {
 	return finding.HasError(p.Findings) || slices.ContainsFunc(p.Apps, func(a App) bool { return a.Action == Refused })

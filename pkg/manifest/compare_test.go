@@ -201,11 +201,11 @@ func TestNoise(t *testing.T) {
 			if tc.old != "" && cmp.Equal(after, noisy("dddd", "4", "")) {
 				t.Fatal("nothing was replaced")
 			}
-			noise, err := manifest.Shared([][]manifest.Text{before, noisy("aaaa", "1", "")}, [][]manifest.Text{after, change(noisy("bbbb", "2", ""))})
+			noiseAfter, err := manifest.Noise(after, change(noisy("bbbb", "2", "")))
 			if err != nil {
 				t.Fatal(err)
 			}
-			differences, err := manifest.Compare(before, after, noise...)
+			differences, err := manifest.Compare(before, after, slices.Concat(noise, noiseAfter)...)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -26,60 +26,6 @@ func Noise(renderings ...[]Text) ([]Difference, error) {
 	return sortedUnique(noise), nil
 }
 
-// Shared returns the random output (noise) to ignore when before[0] is compared with after[0]. Each argument holds
-// several renderings of one input.
-//
-// A field that varies on both sides is noise. A field that varies on one side is noise only if one of its values equals
-// the other side's value, as when a clock ticks between renders. Otherwise the field is random on one side and fixed or
-// absent on the other, which is a real difference.
-//
-// Shared returns the same errors as Noise.
-func Shared(before, after [][]Text) ([]Difference, error) {
-	a, err := Noise(before...)
-	if err != nil {
-		return nil, err
-	}
-	b, err := Noise(after...)
-	if err != nil {
-		return nil, err
-	}
-	all := sortedUnique(slices.Concat(a, b))
-	renamed := slices.DeleteFunc(slices.Clone(all), func(n Difference) bool { return n.Change != Renamed })
-	var across [2][][]Difference // per side: each rendering compared with the other side's first
-	coincides := func(n Difference, side int, x, y [][]Text) (bool, error) {
-		if across[side] == nil {
-			for _, first := range x {
-				for _, second := range y {
-					found, err := Compare(first, second, renamed...)
-					if err != nil {
-						return false, err
-					}
-					across[side] = append(across[side], found)
-				}
-			}
-		}
-		return slices.ContainsFunc(across[side], func(list []Difference) bool { return !slices.ContainsFunc(list, n.overlaps) }), nil
-	}
-	var out []Difference
-	for _, n := range all {
-		ok := true
-		switch inA, inB := slices.ContainsFunc(a, n.samePlace), slices.ContainsFunc(b, n.samePlace); {
-		case n.Change == Renamed:
-		case !inB:
-			ok, err = coincides(n, 0, before, after[:1])
-		case !inA:
-			ok, err = coincides(n, 1, before[:1], after)
-		}
-		if err != nil {
-			return nil, err
-		}
-		if ok {
-			out = append(out, n)
-		}
-	}
-	return out, nil
-}
-
 func noiseOf(first, second []Text) ([]Difference, error) {
 	all, err := Compare(first, second)
 	if err != nil {
@@ -114,15 +60,6 @@ func noiseOf(first, second []Text) ([]Difference, error) {
 // samePlace reports whether two differences have the same object, path and lines.
 func (d Difference) samePlace(other Difference) bool {
 	return d.Object == other.Object && d.Path.Compare(other.Path) == 0 && slices.Equal(d.lines, other.lines)
-}
-
-// overlaps reports whether one difference covers a field or line of the other.
-func (d Difference) overlaps(other Difference) bool {
-	if d.Object != other.Object || !d.Path.HasPrefix(other.Path) && !other.Path.HasPrefix(d.Path) {
-		return false
-	}
-	apart := len(d.lines) > 0 && len(other.lines) > 0 && d.Path.Compare(other.Path) == 0
-	return !apart || slices.ContainsFunc(d.lines, func(line int) bool { return slices.Contains(other.lines, line) })
 }
 
 // pairRenamed pairs the remaining objects that have random names, by template, kind and order.

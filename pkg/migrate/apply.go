@@ -2,59 +2,14 @@ package migrate
 
 import (
 	"cmp"
-	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
-
-// Repo is a values repo that can be written to. *gitrepo.Repo implements it.
-type Repo interface {
-	Files
-	// Check returns an error if the Land method would refuse the changes.
-	Check(ctx context.Context, changes []gitrepo.Change, keep bool) error
-	// Land writes all changes or none, commits only those changes, and returns the commit hash. If keep is true, it
-	// leaves them uncommitted in the work tree.
-	Land(ctx context.Context, changes []gitrepo.Change, message string, keep bool) (hash string, err error)
-	// Delegates returns the reasons why Land would commit with the git binary, or none if it would not.
-	Delegates(ctx context.Context, changes []gitrepo.Change) ([]string, error)
-	// Push pushes a commit, or HEAD if commit is empty, as a fast-forward. It fails if new commits on the remote changed
-	// any of the input paths.
-	Push(ctx context.Context, commit string, inputs []string) (gitrepo.Pushed, error)
-}
-
-// ErrHeld means that the plan must not be written, because Plan.Held is true.
-var ErrHeld = errors.New("apps are blocked")
-
-// Check returns a gitrepo.RefusedError if Carry would refuse to write. It writes nothing.
-//
-// Deprecated: Pass Changes to gitrepo.Repo.Check.
-func (p *Plan) Check(ctx context.Context, repo Repo, keep bool) error {
-	r, err := commit.Apply(ctx, repo, commit.Plan{Changes: p.Changes(), DryRun: true, NoCommit: keep, Explain: true})
-	p.Git = r.Git
-	return err
-}
-
-// Carry writes and commits the plan's files, and sets p.Commit. If keep is true, it only writes them to the work tree.
-// It does nothing if there are no changes. It writes nothing and returns an error if Plan.Held is true (ErrHeld), or if
-// the repo refuses the changes (an error of package gitrepo).
-//
-// Deprecated: Pass Changes and Message to gitrepo.Repo.Land, unless the plan is Held.
-func (p *Plan) Carry(ctx context.Context, repo Repo, keep bool) error {
-	if p.Held() {
-		return ErrHeld
-	}
-	r, err := commit.Apply(ctx, repo, commit.Plan{Changes: p.Changes(), Message: p.Message(), NoCommit: keep, Explain: true})
-	p.Commit, p.Git = r.Commit, r.Git
-	return err
-}
 
 func (p *Plan) subject() string {
 	applications := func(change FileChange) bool {

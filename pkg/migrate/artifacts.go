@@ -25,11 +25,10 @@ func (p *planner) chooseArtifacts() error {
 	}
 	p.withArtifacts = recorded || p.options.WithArtifacts
 	p.withSecret = map[app.ID]bool{}
-	files, canList := p.in.Repo.(publish.Files)
-	if !p.withArtifacts || !canList {
+	if !p.withArtifacts {
 		return nil
 	}
-	p.asManifests, err = publish.Adopted(files, p.in.Registry)
+	p.asManifests, err = publish.Adopted(p.in.Repo, p.in.Registry)
 	return err
 }
 

@@ -145,7 +145,7 @@ func (w *world) move(t *testing.T, repo string, options migrate.Options) *migrat
 	plan := newPlan(t, in, options)
 	checkPlan(t, plan)
 	if plan.Summary.Blocked == 0 {
-		if err := plan.Carry(t.Context(), files, false); err != nil {
+		if err := commitPlan(t.Context(), plan, files); err != nil {
 			t.Fatal(err)
 		}
 	}

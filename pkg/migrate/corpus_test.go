@@ -206,7 +206,7 @@ func TestCorpusMove(t *testing.T) {
 			dir := r.repo(t)
 			repo := openRepo(t, dir)
 			plan := newPlan(t, r.input(t, repo, r.path()), tc.options)
-			if err := plan.Carry(t.Context(), repo, false); err != nil {
+			if err := commitPlan(t.Context(), plan, repo); err != nil {
 				t.Fatal(err)
 			}
 			checkCommit(t, dir, plan, tc.apps)
@@ -215,7 +215,7 @@ func TestCorpusMove(t *testing.T) {
 			r.checkApplications(t, dir, plan)
 
 			again := newPlan(t, r.input(t, openRepo(t, dir), r.path()), tc.options)
-			if err := again.Carry(t.Context(), repo, false); err != nil {
+			if err := commitPlan(t.Context(), again, repo); err != nil {
 				t.Fatal(err)
 			}
 			head := git(t, dir, "rev-parse", "HEAD")

@@ -14,19 +14,13 @@ import (
 // warnOfDefinitions warns if a committed file outside the Applications folder also defines a migrated Application, as
 // in an app-of-apps repo. It does not block the app, because such a file can be an unused dump.
 func (p *planner) warnOfDefinitions(ctx context.Context, decisions []*decision) error {
-	repo, ok := p.in.Repo.(interface {
-		HeadFiles(ctx context.Context, dir string) ([]string, error)
-	})
-	if !ok {
-		return nil
-	}
 	moved := map[string]*decision{}
 	for _, d := range decisions {
 		if d.Action == Migrate || d.Action == Unchanged {
 			moved[d.source.Name()] = d
 		}
 	}
-	files, err := repo.HeadFiles(ctx, ".")
+	files, err := p.in.Repo.HeadFiles(ctx, ".")
 	for _, file := range files {
 		if !repofiles.IsManifest(file) || repofiles.IsApplication(file) || strings.HasPrefix(file, layout.ValuesDir+"/") {
 			continue

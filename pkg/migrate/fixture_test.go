@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/json"
+	"errors"
 	"io"
 	"io/fs"
 	"log"
@@ -20,6 +21,7 @@ import (
 	helmvalues "helm.sh/helm/v3/pkg/cli/values"
 	"sigs.k8s.io/yaml"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -172,6 +174,23 @@ func (m memory) List(folder string) ([]string, error) {
 }
 
 func (m memory) HeadFile(path string) ([]byte, bool, error) { return m.ReadFile(path) }
+
+func (m memory) HeadFiles(_ context.Context, folder string) ([]string, error) { return m.List(folder) }
+
+// ChangedSince knows no earlier commit.
+func (memory) ChangedSince(context.Context, string, ...string) ([]string, error) {
+	return nil, gitrepo.ErrRevision
+}
+
+// commitPlan writes and commits the files of a plan, as the command does.
+func commitPlan(ctx context.Context, plan *migrate.Plan, repo *gitrepo.Repo) error {
+	if plan.Held() {
+		return errors.New("apps are blocked")
+	}
+	result, err := commit.Apply(ctx, repo, commit.Plan{Changes: plan.Changes(), Message: plan.Message()})
+	plan.Commit = result.Commit
+	return err
+}
 
 // land writes the files of a plan.
 func (m memory) land(plan *migrate.Plan) {

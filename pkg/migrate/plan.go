@@ -18,6 +18,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
+	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -31,12 +32,9 @@ type Managed interface {
 
 // Files reads the values repo. Paths are relative to its root.
 type Files interface {
-	// List returns the paths of the work tree's files under a folder.
-	List(folder string) ([]string, error)
-	// ReadFile returns the content of a file in the work tree, and whether the file exists.
-	ReadFile(path string) (data []byte, found bool, err error)
-	// HeadFile returns the content of a file in the HEAD commit, and whether the file exists.
-	HeadFile(path string) (data []byte, found bool, err error)
+	publish.Files
+	// ChangedSince returns those of the paths that differ between a revision and HEAD.
+	ChangedSince(ctx context.Context, revision string, paths ...string) ([]string, error)
 }
 
 // Input holds the data and the dependencies of a plan.

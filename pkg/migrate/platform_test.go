@@ -145,7 +145,7 @@ func TestPlatformMove(t *testing.T) {
 			dir := platform.repo(t)
 			repo := openRepo(t, dir)
 			plan := newPlan(t, platform.input(t, repo, platform.path()), tc.options)
-			if err := plan.Carry(t.Context(), repo, false); err != nil {
+			if err := commitPlan(t.Context(), plan, repo); err != nil {
 				t.Fatal(err)
 			}
 			checkCommit(t, dir, plan, tc.apps)

@@ -46,11 +46,10 @@ func (p *planner) preflight(ctx context.Context, plan *Plan, decisions []*decisi
 // movesArtifacts reports whether a push would publish resources that a live -artifacts Application still deploys. The
 // resources may come from this plan or from an earlier commit.
 func (p *planner) movesArtifacts(plan *Plan) bool {
-	files, ok := p.in.Repo.(publish.Files)
-	if plan.Artifacts != nil || !ok {
-		return plan.Artifacts != nil
+	if plan.Artifacts != nil {
+		return true
 	}
-	inGit, err := publish.Adopted(files, p.in.Registry)
+	inGit, err := publish.Adopted(p.in.Repo, p.in.Registry)
 	return err != nil || slices.ContainsFunc(p.in.Applications, func(a *argocd.Application) bool {
 		id, _ := a.ID()
 		return inGit[id]

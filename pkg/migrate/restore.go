@@ -44,15 +44,9 @@ func (d *decision) returnsToGit(ctx context.Context, custom []byte) (bool, error
 // hasJustReturned reports whether a recent commit wrote the Application file after the last change of the custom file.
 // An earlier run has then restored the overrides, and Argo CD has yet to apply the file.
 func (d *decision) hasJustReturned(ctx context.Context) bool {
-	history, ok := d.in.Repo.(interface {
-		ChangedSince(ctx context.Context, revision string, paths ...string) ([]string, error)
-	})
-	if !ok {
-		return false
-	}
 	custom := layout.CustomFile(d.id)
 	for back := 1; back <= maxCommitsBack; back++ {
-		changed, err := history.ChangedSince(ctx, fmt.Sprint("HEAD~", back), custom, layout.ApplicationFile(d.id))
+		changed, err := d.in.Repo.ChangedSince(ctx, fmt.Sprint("HEAD~", back), custom, layout.ApplicationFile(d.id))
 		if err != nil { // The history ends here.
 			return false
 		}

@@ -212,7 +212,7 @@ func (f fleet) migrate(b *testing.B) time.Duration {
 	git(b, dir, "init", "-q", "-b", "main")
 	repo := openRepo(b, dir)
 	return timed(func() {
-		if err := f.planFor(b, repo).Carry(b.Context(), repo, false); err != nil {
+		if err := commitPlan(b.Context(), f.planFor(b, repo), repo); err != nil {
 			b.Fatal(err)
 		}
 	})

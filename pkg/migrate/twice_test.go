@@ -23,7 +23,7 @@ func TestTwice(t *testing.T) {
 				dir := r.repo(t)
 				repo := openRepo(t, dir)
 				plan := newPlan(t, r.input(t, repo, r.path()), migrate.Options{KeepGoing: true, AcceptAll: true})
-				if err := plan.Carry(t.Context(), repo, false); err != nil {
+				if err := commitPlan(t.Context(), plan, repo); err != nil {
 					t.Fatal(err)
 				}
 				plans, commits = append(plans, encode(t, plan)), append(commits, git(t, dir, "cat-file", "commit", "HEAD"))

@@ -1,43 +1,16 @@
 package reconcile
 
 import (
-	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/excepted"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
-
-// Repo is a values repo that can be written to. It returns the errors of package gitrepo.
-type Repo interface {
-	Check(ctx context.Context, changes []gitrepo.Change, keep bool) error
-	Land(ctx context.Context, changes []gitrepo.Change, message string, keep bool) (hash string, err error)
-	Delegates(ctx context.Context, changes []gitrepo.Change) ([]string, error)
-}
-
-// ErrHeld means that the plan must not be written, because Plan.Held is true.
-var ErrHeld = errors.New("apps are blocked")
-
-// Carry writes and commits the plan's files. With keep, it leaves them uncommitted in the work tree. It does nothing if
-// there are no changes. It writes nothing and returns an error if the plan is held (ErrHeld), or if the repo fails.
-//
-// Deprecated: Pass Changes and Message to gitrepo.Repo.Land, unless the plan is Held.
-func (p *Plan) Carry(ctx context.Context, repo Repo, keep bool) error {
-	if p.Held() {
-		return ErrHeld
-	}
-	r, err := commit.Apply(ctx, repo, commit.Plan{Changes: p.Changes(), Message: p.Message(), NoCommit: keep, Explain: true})
-	p.Commit, p.Git = r.Commit, r.Git
-	return err
-}
 
 // Message returns the commit message, which lists the changed inputs and files. Its [ci skip] marker keeps the commit
 // from triggering a run of apl-operator.

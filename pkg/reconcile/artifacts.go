@@ -13,12 +13,11 @@ func (d *decision) inlineArtifacts() bool { return d.release.Artifacts() && d.fi
 // hasManifests reports whether the objects of an -artifacts release have a file each, so that it must not become an
 // app. It reads all manifests, but only for a release that would otherwise be moved.
 func (d *decision) hasManifests() (bool, error) {
-	files, canList := d.in.Repo.(publish.Files)
-	if !d.inlineArtifacts() || !canList {
+	if !d.inlineArtifacts() {
 		return false, nil
 	}
 	if d.asManifests == nil {
-		adopted, err := publish.Adopted(files, d.in.Registry)
+		adopted, err := publish.Adopted(d.in.Repo, d.in.Registry)
 		if err != nil {
 			return false, err
 		}

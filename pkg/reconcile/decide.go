@@ -10,7 +10,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -58,13 +57,13 @@ func (d *decision) run(ctx context.Context) error {
 	return d.review(ctx)
 }
 
-// review checks the planned files against the app's chart, if the repo can.
+// review checks the planned files against the app's chart.
 func (d *decision) review(ctx context.Context) error {
-	reviewer, ok := d.in.Repo.(repofiles.Reviewer)
-	if !ok || d.Action != Add && d.Action != Update {
+	writesFiles := d.Action == Add || d.Action == Update
+	if d.in.Reviewer == nil || !writesFiles {
 		return nil
 	}
-	findings, err := reviewer.Review(ctx, d.id, d.changes)
+	findings, err := d.in.Reviewer.Review(ctx, d.id, d.changes)
 	for _, f := range findings {
 		d.add(f)
 	}

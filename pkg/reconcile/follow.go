@@ -9,7 +9,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -155,9 +154,9 @@ func (f *follower) try(ctx context.Context, text []byte, updates ...values.Leaf)
 		at, _ := values.ParsePath(found.Path) // A secret elsewhere in the file is not the update's.
 		return len(at) > 0 && !slices.ContainsFunc(updates, func(u values.Leaf) bool { return at.HasPrefix(u.Path) })
 	})
-	if reviewer, ok := f.in.Repo.(repofiles.Reviewer); ok && !finding.HasError(findings) {
+	if f.in.Reviewer != nil && !finding.HasError(findings) {
 		others := slices.DeleteFunc(slices.Clone(f.changes), func(c gitrepo.Change) bool { return c.Path == file })
-		findings, err = reviewer.Review(ctx, f.id, append(others, gitrepo.Change{Path: file, Data: edited}))
+		findings, err = f.in.Reviewer.Review(ctx, f.id, append(others, gitrepo.Change{Path: file, Data: edited}))
 		if err != nil {
 			return nil, "", err
 		}

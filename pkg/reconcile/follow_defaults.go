@@ -3,19 +3,17 @@ package reconcile
 import (
 	"context"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // followDefaults returns the updates that bring a new chart's default images to their mirrors. It also sets f.newDefaults.
 func (f *follower) followDefaults(ctx context.Context) []values.Leaf {
-	loader, hasCharts := f.in.Repo.(repofiles.ChartLoader)
 	mayChangeChart := f.plannedChange(layout.ApplicationFile(f.id)) >= 0
-	if !hasCharts || !mayChangeChart || f.app.FollowingDefaults(ctx) == nil {
+	if f.in.Reviewer == nil || !mayChangeChart || f.app.FollowingDefaults(ctx) == nil {
 		return nil
 	}
-	before, after := loader.AppCharts(ctx, f.id, f.changes)
+	before, after := f.in.Reviewer.AppCharts(ctx, f.id, f.changes)
 	if after == nil { // The review reports a missing chart.
 		return nil
 	}

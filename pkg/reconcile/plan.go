@@ -9,12 +9,12 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/confignames"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/excepted"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -48,12 +48,10 @@ type Managed interface {
 
 // Files reads the values repo.
 type Files interface {
-	// List returns the paths of the work tree's files under a folder.
-	List(folder string) ([]string, error)
-	// ReadFile returns a file of the work tree. found is false if it does not exist.
-	ReadFile(path string) (data []byte, found bool, err error)
-	// HeadFile returns a file of the HEAD commit. found is false if it does not exist.
-	HeadFile(path string) (data []byte, found bool, err error)
+	publish.Files
+	excepted.History
+	// FileLog returns the history of the files. It may be nil.
+	FileLog() *filelog.Log
 }
 
 // Gate reports whether the repo's settings enable a release. why names the deciding settings. known is false if they
@@ -70,6 +68,8 @@ type Input struct {
 	Live   map[app.ID]bool
 	Repo   Files
 	Config *config.Config
+	// Reviewer checks each changed app against its chart. It is nil if the command has no charts.
+	Reviewer repofiles.Reviewer
 	// Artifacts is the plan for the objects of -artifacts releases. If it is nil, their files do not change.
 	Artifacts *publish.Plan
 	// Unseen lists the -artifacts releases that have objects in git but could not be rendered.
@@ -112,7 +112,7 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	}
 	p := &planner{in: in, options: options, scanner: scanner, detector: detector, applied: platform,
 		plan: &Plan{APIVersion: APIVersion, Kind: Kind, ManagedFrom: applied.Origin(platform), Inputs: []string{}, keepGoing: options.KeepGoing}}
-	p.log = sync.OnceValue(func() *filelog.Log { return overridestate.LogOf(in.Repo) })
+	p.log = sync.OnceValue(in.Repo.FileLog)
 	if err := p.readSettings(); err != nil {
 		return nil, err
 	}

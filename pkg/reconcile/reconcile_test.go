@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io/fs"
 	"maps"
@@ -15,6 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -42,6 +42,20 @@ func (m memory) ReadFile(path string) ([]byte, bool, error) {
 }
 
 func (m memory) HeadFile(path string) ([]byte, bool, error) { return m.ReadFile(path) }
+
+func (m memory) HeadFiles(_ context.Context, folder string) ([]string, error) { return m.List(folder) }
+
+// ChangedSince knows no earlier commit.
+func (memory) ChangedSince(context.Context, string, ...string) ([]string, error) {
+	return nil, gitrepo.ErrRevision
+}
+
+// LastChange finds no commit, because the repo has no history.
+func (memory) LastChange(context.Context, ...string) (string, error) { return "", nil }
+
+func (memory) FileAt(context.Context, string, string) ([]byte, bool, error) { return nil, false, nil }
+
+func (memory) FileLog() *filelog.Log { return nil }
 
 func (m memory) land(changes []gitrepo.Change) {
 	for _, c := range changes {
@@ -465,9 +479,6 @@ func TestNewWithoutReferences(t *testing.T) {
 	plan := w.mustPlan(t)
 	if plan.Summary.Blocked != 2 || !plan.Held() || len(plan.Changes()) != 0 || plan.Apps[0].Findings[0].Rule != "charts-repo-unknown" {
 		t.Errorf("%v", summary(plan))
-	}
-	if err := plan.Carry(context.Background(), nil, false); !errors.Is(err, reconcile.ErrHeld) {
-		t.Errorf("got %v", err)
 	}
 }
 

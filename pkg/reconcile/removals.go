@@ -9,7 +9,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -39,14 +38,13 @@ func (d *decision) withoutRemoved(computed *values.Document) (*values.Document, 
 // the edit of the custom file.
 func (f *follower) changeForms(ctx context.Context, choices overridestate.Choices) (overridestate.Choices, error) {
 	nulls := slices.DeleteFunc(values.Leaves(f.app.Custom.Values, nil), func(leaf values.Leaf) bool { return leaf.Value != nil })
-	loader, hasCharts := f.in.Repo.(repofiles.ChartLoader)
 	mayLoseDefault := len(nulls) > 0 && f.plannedChange(layout.ApplicationFile(f.id)) >= 0
 	mayGainDefault := len(choices.Removed()) > 0 && f.Action != Same
 	mayChangeForm := mayLoseDefault || mayGainDefault
-	if !hasCharts || !mayChangeForm {
+	if f.in.Reviewer == nil || !mayChangeForm {
 		return choices, nil
 	}
-	before, after := loader.AppCharts(ctx, f.id, f.changes)
+	before, after := f.in.Reviewer.AppCharts(ctx, f.id, f.changes)
 	if after == nil { // The review reports a missing chart.
 		return choices, nil
 	}

@@ -6,7 +6,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/enabled"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/excepted"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -28,19 +27,15 @@ func (d *decision) canRestore(ctx context.Context, written applied.Release) (boo
 // wasDisabled reports whether the settings disabled the app in the commit that deleted its Application file. If they
 // did not, a person has deleted the file, as a rollback does.
 func (d *decision) wasDisabled(ctx context.Context) (bool, error) {
-	history, ok := d.in.Repo.(excepted.History)
-	if !ok {
-		return false, nil
-	}
 	file := layout.ApplicationFile(d.id)
-	commit, err := history.LastChange(ctx, file)
+	commit, err := d.in.Repo.LastChange(ctx, file)
 	if err != nil {
 		return false, fmt.Errorf("read the history of %s: %w", file, err)
 	}
 	if commit == "" {
 		return false, nil
 	}
-	gates, err := enabled.Read(func(path string) ([]byte, bool, error) { return history.FileAt(ctx, commit, path) })
+	gates, err := enabled.Read(func(path string) ([]byte, bool, error) { return d.in.Repo.FileAt(ctx, commit, path) })
 	if err != nil {
 		return false, ctx.Err() // invalid settings disable nothing
 	}

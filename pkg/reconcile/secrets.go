@@ -28,8 +28,7 @@ func (p *planner) checkAcceptSecrets() error {
 // checkExcepted compares the secrets at the excepted places of an update with those in git. A finding for another
 // value is an error, unless the options accept it.
 func (p *planner) checkExcepted(ctx context.Context, update excepted.Update) (excepted.Result, error) {
-	history, _ := p.in.Repo.(excepted.History)
-	guard := excepted.Guard{Config: p.in.Config, Detector: p.detector, Read: p.readCommitted, History: history}
+	guard := excepted.Guard{Config: p.in.Config, Detector: p.detector, Read: p.readCommitted, History: p.in.Repo}
 	result, err := guard.Check(ctx, update)
 	for i := range result.Changed {
 		f := &result.Changed[i]

@@ -17,6 +17,7 @@ import (
 	"context"
 	"errors"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -26,6 +27,7 @@ import (
 
 // Cluster reads, patches and deletes Applications, and reads their resources. It returns the errors of package cluster.
 type Cluster interface {
+	liveapps.Lister
 	Application(ctx context.Context, namespace, name string) (*argocd.Application, error)
 	Patch(ctx context.Context, namespace, name string, patch []cluster.Operation, options cluster.WriteOptions) (*argocd.Application, error)
 	DeleteApplication(ctx context.Context, a *argocd.Application, options cluster.WriteOptions) error

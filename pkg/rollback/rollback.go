@@ -25,6 +25,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
@@ -46,8 +47,7 @@ type Cluster interface {
 type Repo interface {
 	ReadFile(path string) (data []byte, found bool, err error)
 	HeadFile(path string) (data []byte, found bool, err error)
-	Check(ctx context.Context, changes []gitrepo.Change, keep bool) error
-	Land(ctx context.Context, changes []gitrepo.Change, message string, keep bool) (hash string, err error)
+	commit.Repo
 }
 
 // Input holds the backup and the dependencies of a plan.

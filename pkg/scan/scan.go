@@ -53,13 +53,6 @@ func New(c *config.Config, detector *secret.Detector) (*Scanner, error) {
 	return s, errors.Join(problems...)
 }
 
-// With returns a Scanner that uses another detector. It shares the record of used exceptions with s.
-func (s *Scanner) With(detector *secret.Detector) *Scanner {
-	out := *s
-	out.detector = detector
-	return &out
-}
-
 // Values scans an app's value file for secrets, including its comments and text that Helm ignores. It takes the file's
 // parsed body and the number of lines above that body. Each exception that matches produces an info finding.
 // Given a whole managed file, it also applies the exceptions whose values have moved, as the header records.

@@ -60,11 +60,6 @@ type Comparison struct {
 	Cut bool
 }
 
-// Breaking reports whether the new schema may reject values that the old schema accepts.
-func (c Comparison) Breaking() bool {
-	return slices.ContainsFunc(c.Changes, func(c Change) bool { return c.Breaking })
-}
-
 // Compare compares two schemas key by key. If no change is breaking, the new schema accepts all values that the old one
 // accepts. This guarantee excludes added keys: those that the old schema did not name, match or constrain. A change
 // inside the keywords "anyOf", "oneOf", "if", "not" and the like is marked as Unknown.

@@ -7,7 +7,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
-	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -43,11 +42,11 @@ func (r *reporter) confirmCommand() string {
 // wayBack says how to take back what has changed in an app's value files since its last sync.
 func (r *reporter) wayBack(ctx context.Context, id app.ID, live *argocd.Application) string {
 	const unknown = "undo the change with git revert"
-	clone, hasLog := r.in.Clone.(interface{ FileLog() *filelog.Log })
-	if !hasLog || clone.FileLog() == nil {
+	log := r.log()
+	if log == nil {
 		return unknown
 	}
-	log, last, custom := clone.FileLog(), synced.CommitOf(live), layout.CustomFile(id)
+	last, custom := synced.CommitOf(live), layout.CustomFile(id)
 	var commits []string
 	for at := log.Head; len(commits) < maxReverted && (last == "" || !log.SameAt(at, last, custom)); {
 		last, err := log.LastChange(ctx, at, custom)

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -35,6 +36,8 @@ func (c clone) Tracked(context.Context) (commit string, merged bool, err error) 
 	}
 	return "remote", !c.behind, nil
 }
+
+func (clone) FileLog() *filelog.Log { return nil }
 
 func (c clone) HeadFile(path string) ([]byte, bool, error) {
 	text, found := c.head[path]

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
@@ -87,7 +86,12 @@ func New(ctx context.Context, in Input) (*Report, error) {
 
 func newReporter(ctx context.Context, in Input) (*reporter, error) {
 	r := &reporter{in: in, live: map[app.ID]*argocd.Application{}, apps: map[app.ID]entry{}}
-	r.log = sync.OnceValue(func() *filelog.Log { return overridestate.LogOf(in.Clone) })
+	r.log = sync.OnceValue(func() *filelog.Log {
+		if in.Clone == nil {
+			return nil
+		}
+		return in.Clone.FileLog()
+	})
 	r.judge = synced.Judge{Repo: in.Clone}
 	root, _ := argocd.Find(in.Applications, in.RootApp)
 	r.setRoot(root, in.Applications)

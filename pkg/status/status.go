@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
@@ -86,6 +87,8 @@ type App struct {
 
 // Clone reads the files of HEAD and of the remote-tracking branch. gitrepo.Repo implements it.
 type Clone interface {
+	// FileLog returns the history of the files. It may be nil.
+	FileLog() *filelog.Log
 	HeadFiles(ctx context.Context, folder string) ([]string, error)
 	TrackedFiles(ctx context.Context, folder string) (files []string, known bool, err error)
 	// Tracked returns the commit of the remote-tracking branch, or "" if it is unknown, and whether HEAD contains it.

@@ -2,11 +2,14 @@ package printer_test
 
 import (
 	"fmt"
+	"io"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/alloc"
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
@@ -17,7 +20,7 @@ func TestDiffTexts(t *testing.T) {
 	live := "spec:\n  template:\n    spec:\n      containers:\n      - name: web\n        args:\n        - a\n        - b\n        - c\n        image: web:1\n      priority: 1\n"
 	text := compare.Text{Name: "Deployment.apps web/\x1b[31mweb", Live: live, Repo: strings.Replace(live, "web:1", "web:2", 1)}
 	var out strings.Builder
-	if err := printer.DiffTexts(&out, printer.Style{}, []compare.Text{text, {Name: "new", Repo: "a: 1\n"}, {Name: "gone", Live: "a: 1\n"}}); err != nil {
+	if err := printDiffs(&out, printer.Style{}, []compare.Text{text, {Name: "new", Repo: "a: 1\n"}, {Name: "gone", Live: "a: 1\n"}}); err != nil {
 		t.Fatal(err)
 	}
 	want := `--- live Deployment.apps web/\x1b[31mweb
@@ -42,7 +45,7 @@ func TestDiffTexts(t *testing.T) {
 		t.Errorf("(-want +got)\n%s", diff)
 	}
 	out.Reset()
-	if err := printer.DiffTexts(&out, printer.Style{Color: true}, []compare.Text{text}); err != nil || !strings.Contains(out.String(), "\x1b[31m-        image: web:1\x1b[0m\n") {
+	if err := printDiffs(&out, printer.Style{Color: true}, []compare.Text{text}); err != nil || !strings.Contains(out.String(), "\x1b[31m-        image: web:1\x1b[0m\n") {
 		t.Errorf("colours: %v %q", err, out.String())
 	}
 }
@@ -57,10 +60,20 @@ func TestDiffTextsLarge(t *testing.T) {
 	}
 	alloc.AtMost(t, 300)
 	var out strings.Builder
-	if err := printer.DiffTexts(&out, printer.Style{}, []compare.Text{{Name: "large", Live: live.String(), Repo: repo.String()}}); err != nil {
+	if err := printDiffs(&out, printer.Style{}, []compare.Text{{Name: "large", Live: live.String(), Repo: repo.String()}}); err != nil {
 		t.Fatal(err)
 	}
 	if n := strings.Count(out.String(), "\n"); n != 2*lines+3 {
 		t.Errorf("%d lines", n)
 	}
+}
+
+// printDiffs prints unified diffs, as diff does.
+func printDiffs(out io.Writer, style printer.Style, texts []compare.Text) error {
+	diffs, err := view.Unified(texts)
+	if err != nil {
+		return err
+	}
+	_, err = io.WriteString(out, (&report.Text{Color: style.Color}).Render(&report.Report{Groups: []report.Group{diffs}}))
+	return err
 }

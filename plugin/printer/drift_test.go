@@ -6,6 +6,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/pkg/drift"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
@@ -24,7 +25,7 @@ func hostileReport(n int) *drift.Report {
 func TestDriftMarkdownFitsAComment(t *testing.T) {
 	for _, n := range []int{0, 1, 100, 5_000} {
 		var b strings.Builder
-		if err := printer.Drift(&b, printer.Markdown, printer.Style{}, hostileReport(n)); err != nil {
+		if err := printer.Show(&b, printer.Markdown, printer.Style{}, hostileReport(n), view.View.SchemaDiff); err != nil {
 			t.Fatal(err)
 		}
 		text := b.String()
@@ -50,7 +51,7 @@ func TestDriftMarkdownFitsAComment(t *testing.T) {
 
 func TestDriftTextIsPlain(t *testing.T) {
 	var b strings.Builder
-	if err := printer.Drift(&b, printer.Text, printer.Style{}, hostileReport(3)); err != nil {
+	if err := printer.Show(&b, printer.Text, printer.Style{}, hostileReport(3), view.View.SchemaDiff); err != nil {
 		t.Fatal(err)
 	}
 	if strings.Contains(b.String(), "\x1b") {

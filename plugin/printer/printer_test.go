@@ -9,24 +9,12 @@ import (
 
 	gocmp "github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/rollback"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
-
-func TestParseFormat(t *testing.T) {
-	for _, text := range printer.Formats() {
-		if got, err := printer.ParseFormat(text); err != nil || string(got) != text {
-			t.Errorf("%s: got %q, %v", text, got, err)
-		}
-	}
-	for _, text := range []string{"", "JSON", "xml"} {
-		if got, err := printer.ParseFormat(text); err == nil {
-			t.Errorf("%q is no format: got %q", text, got)
-		}
-	}
-}
 
 // lines joins lines of text.
 func lines(list ...string) string { return strings.Join(list, "\n") + "\n" }
@@ -298,7 +286,7 @@ func TestPlanAsTable(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			var out strings.Builder
-			if err := printer.Plan(&out, cmp.Or(tc.format, printer.Table), tc.style, &tc.plan); err != nil {
+			if err := printer.Show(&out, cmp.Or(tc.format, printer.Table), tc.style, &tc.plan, view.View.Migrate); err != nil {
 				t.Fatalf("%s: %v", tc.reason, err)
 			}
 			if diff := gocmp.Diff(tc.want, out.String()); diff != "" {
@@ -364,7 +352,7 @@ func TestPlanReportsAClosedStream(t *testing.T) {
 	want := errors.New("closed")
 	plan := &migrate.Plan{Apps: []migrate.App{{App: "a/b", Action: migrate.Blocked}}}
 	for _, text := range printer.Formats() {
-		if err := printer.Plan(failing{want}, printer.Format(text), printer.Style{}, plan); !errors.Is(err, want) {
+		if err := printer.Show(failing{want}, printer.Format(text), printer.Style{}, plan, view.View.Migrate); !errors.Is(err, want) {
 			t.Errorf("%s: got %v", text, err)
 		}
 	}
@@ -392,7 +380,7 @@ func TestPlanOfManyAlike(t *testing.T) {
 		printer.Wide:  {8, "\na/0, a/1, a/2, a/3, a/4, a/5, a/6, a/7\n  warning: it is [same]\n"},
 	} {
 		var out strings.Builder
-		if err := printer.Plan(&out, format, printer.Style{}, &plan); err != nil {
+		if err := printer.Show(&out, format, printer.Style{}, &plan, view.View.Migrate); err != nil {
 			t.Fatal(err)
 		}
 		for _, text := range []string{want.text, "\nBLOCKED\na/7\n  error: stop [bad]\n", "\n  note: accepted "} {
@@ -427,7 +415,7 @@ func TestRollbackOfManyAlike(t *testing.T) {
 			"b/three   refused    -         why", "c/four    restored   -         as it was", why),
 	} {
 		var out strings.Builder
-		if err := printer.Rollback(&out, format, printer.Style{}, &plan); err != nil {
+		if err := printer.Show(&out, format, printer.Style{}, &plan, view.View.Rollback); err != nil {
 			t.Fatal(err)
 		}
 		if out.String() != want {

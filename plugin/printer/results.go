@@ -70,11 +70,6 @@ func NewStatus(out io.Writer, format Format, style Style) *Status {
 	return &Status{out: out, format: format, table: report.Text{Color: style.Color}}
 }
 
-// All prints a whole report.
-func (s *Status) All(result *status.Report) error {
-	return show(s.out, s.format, Style{Color: s.table.Color}, result, view.View.Status)
-}
-
 // Changed prints an update: more table rows, or another JSON or YAML document. It prints nothing if there are no apps.
 func (s *Status) Changed(result *status.Report) error {
 	switch {

@@ -53,19 +53,6 @@ func checked(apps, files int) finding.Run {
 	return run
 }
 
-func TestParseValidateFormat(t *testing.T) {
-	for _, text := range printer.ValidateFormats() {
-		if got, err := printer.ParseValidateFormat(text); err != nil || string(got) != text {
-			t.Errorf("%s: got %q, %v", text, got, err)
-		}
-	}
-	for _, text := range []string{"", "table", "yaml", "TEXT"} {
-		if got, err := printer.ParseValidateFormat(text); err == nil {
-			t.Errorf("%q is no format of validate: got %q", text, got)
-		}
-	}
-}
-
 func TestValidateAsText(t *testing.T) {
 	missing := func(app string) finding.Finding {
 		return finding.Finding{Rule: "schema-missing", Severity: finding.Info, App: app, File: app + ".yaml", Message: "the chart has no schema"}

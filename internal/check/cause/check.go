@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/podsecurity"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
@@ -19,7 +20,18 @@ import (
 )
 
 // Checker judges apps. It is safe for concurrent use. Repo.Checker returns one that knows the CRDs of a values repo.
-type Checker gate.Gate
+type Checker struct {
+	Server dryrun.Server
+	// Cluster holds the facts that the Server was made with.
+	Cluster facts.Cluster
+	// Definitions finds the CRDs that an app does not render itself. It may be nil.
+	Definitions dryrun.Definitions
+	// KubeVersion is the version of the cluster, or "" if it is not known. Never pass one that is only assumed.
+	KubeVersion string
+	// OnlyChanged leaves the unchanged objects out of the counts of a change. They are judged only if the app's CRDs or
+	// its labels of Pod Security change.
+	OnlyChanged bool
+}
 
 // repo returns the Repo that shares its renders with the checker, or nil.
 func (c Checker) repo() *Repo {

@@ -69,8 +69,8 @@ type sharedRender struct {
 }
 
 // Checker returns a checker that knows the repo's CRDs. It shares its renders with the Repo.
-func (r *Repo) Checker(server dryrun.Server) Checker {
-	return Checker{Server: server, Definitions: r, KubeVersion: r.Cluster.KubeVersion}
+func (r *Repo) Checker(server dryrun.Server, known facts.Cluster) Checker {
+	return Checker{Server: server, Cluster: known, Definitions: r, KubeVersion: r.Cluster.KubeVersion}
 }
 
 // Find implements dryrun.Definitions. It returns the CRDs for a kind from the repo's manifests and from the output of its

@@ -92,7 +92,7 @@ func TestRepoRendersOnlyWhatMayDefineTheKindAndOnlyOnce(t *testing.T) {
 		"web":      load(t, map[string]string{"templates/a.yaml": cache}),
 	}
 	repo := newRepo(loaded, map[string]string{"env/values/lab/web/values.custom.yaml": "cache: {size: large}"})
-	g := repo.Checker(&apicheck.Server{})
+	g := repo.Checker(&apicheck.Server{}, facts.Cluster{})
 	for _, c := range []struct {
 		name string
 		want []string

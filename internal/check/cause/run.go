@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/random"
@@ -37,9 +36,9 @@ func render(ctx context.Context, a App) (rendered, error) {
 	return out, err
 }
 
-// newJudge returns a judge with the facts of the checker's server.
+// newJudge returns a judge with the checker's facts.
 func (r *run) newJudge() syncrisk.Judge {
-	known := facts.Behind(r.Server)
+	known := r.Cluster
 	known.KubeVersion = r.KubeVersion
 	j := syncrisk.Judge{Server: r.Server, Cluster: known, ArgoCD: known.ArgoVersion(), Definitions: r.definitionsFor(r.after), Cache: &syncrisk.Cache{}}
 	if r.before != nil {

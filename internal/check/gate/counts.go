@@ -1,3 +1,4 @@
+// Package gate counts the objects that were judged.
 package gate
 
 import "github.com/kubectl-apl/kubectl-apl/pkg/finding"

@@ -35,14 +35,6 @@ func Load(repo inventory.Repo, a inventory.App, log *filelog.Log) (App, error) {
 	return loaded, err
 }
 
-// LogOf returns the log of a repo that has one, such as a *gitrepo.Repo, and otherwise nil.
-func LogOf(repo any) *filelog.Log {
-	if withLog, ok := repo.(interface{ FileLog() *filelog.Log }); ok {
-		return withLog.FileLog()
-	}
-	return nil
-}
-
 // InversionOf reads an app around a commit with a parent, and at the head of the log. It is empty if none of these has an
 // overrides.yaml.
 func InversionOf(log *filelog.Log, id app.ID, major helmversion.Major, parent, commit string) (Inversion, error) {

@@ -16,15 +16,6 @@ func (c Cluster) Server(inner dryrun.Server, isLocal bool) dryrun.Server {
 	return &server{Server: inner, cluster: c, isLocal: isLocal, known: dryrun.Chain(c.Definitions...)}
 }
 
-// Behind returns the facts of a server that Cluster.Server has made, and none for any other. That is how they pass through
-// released signatures, which take only a server.
-func Behind(s dryrun.Server) Cluster {
-	if own, isOwn := s.(*server); isOwn {
-		return own.cluster
-	}
-	return Cluster{}
-}
-
 type server struct {
 	dryrun.Server
 	cluster Cluster

@@ -31,24 +31,19 @@ func Named(id app.ID, names ...string) bool {
 	return slices.Contains(names, id.String()) || slices.Contains(names, id.Name())
 }
 
-// lister is an optional interface. Adding its method to handoff.Cluster or remove.Cluster would break their API.
-type lister interface {
+// Lister lists Applications.
+type Lister interface {
 	Applications(ctx context.Context, options cluster.ListOptions) ([]*argocd.Application, error)
 }
 
-// Suggest returns a "did you mean" hint from the live platform apps. It returns "" if client cannot list Applications.
-func Suggest(ctx context.Context, client any, namespace, typed string) string {
+// Suggest returns a "did you mean" hint from the live platform apps. It returns "" if they cannot be listed.
+func Suggest(ctx context.Context, client Lister, namespace, typed string) string {
 	return appname.Similar(typed, Known(ctx, client, namespace))
 }
 
-// Known returns the live platform apps whose Applications are named after them. It returns none if client cannot list
-// Applications.
-func Known(ctx context.Context, client any, namespace string) []app.ID {
-	l, ok := client.(lister)
-	if !ok {
-		return nil
-	}
-	list, _ := l.Applications(ctx, cluster.ListOptions{Namespace: namespace}) // After an error, no app is known.
+// Known returns the live platform apps whose Applications are named after them.
+func Known(ctx context.Context, client Lister, namespace string) []app.ID {
+	list, _ := client.Applications(ctx, cluster.ListOptions{Namespace: namespace}) // After an error, no app is known.
 	return appname.Platform(slices.DeleteFunc(list, func(a *argocd.Application) bool {
 		id, err := a.ID()
 		return err != nil || id.Name() != a.Name()

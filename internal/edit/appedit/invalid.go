@@ -68,7 +68,7 @@ func renderErrors(ctx context.Context, a App) []finding.Finding {
 // newChecker returns a checker for the app's cluster. It checks only the objects that differ between two states, because the
 // search for a CRD loads the charts of all apps.
 func newChecker(a App, server dryrun.Server) cause.Checker {
-	checker := a.Definitions.Checker(a.Cluster.Server(server, true))
+	checker := a.Definitions.Checker(a.Cluster.Server(server, true), a.Cluster)
 	checker.OnlyChanged = true
 	return checker
 }

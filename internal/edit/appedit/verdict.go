@@ -133,7 +133,7 @@ func (e *Edits) findProblems(ctx context.Context, edited *EditResult, allowImmut
 	if after.hasOnlyFiles() {
 		found, objects = problemsInFiles(ctx, checker, after, e.texts)
 	} else {
-		found, objects = after.Checks.Edit(ctx, gate.Gate(checker), after.Chart, after.split(), edited.before.Custom())
+		found, objects = after.Checks.Edit(ctx, checker, after.Chart, after.split(), edited.before.Custom())
 	}
 	if e.Effect.LosesData() { // The report has that among the risks.
 		found = slices.DeleteFunc(found, func(f finding.Finding) bool { return f.Rule == string(syncrisk.DataLoss) })

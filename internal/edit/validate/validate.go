@@ -155,7 +155,7 @@ func newValidator(sides *source.Repo, change *baseline.Change, previewed *previe
 		Input: request, index: argoapps.Of(previewed.Apps, request.Request),
 		rules: appedit.NewRules(&settings, request.Schemas, nil), severities: severity.Configured(request.Config),
 		unexcepted: appedit.NewRules(&config.Config{Helm: request.Helm}, request.Schemas, nil).Checks,
-		checker:    cause.Checker{Server: known.Server(request.Server, true), Definitions: previewed.Definitions, KubeVersion: known.KubeVersion},
+		checker:    cause.Checker{Server: known.Server(request.Server, true), Cluster: known, Definitions: previewed.Definitions, KubeVersion: known.KubeVersion},
 		sides:      sides,
 		change:     change,
 	}

@@ -11,65 +11,17 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// Repo is the part of gitrepo.Repo that every plan needs. It cannot grow, because the public Repo interfaces of other
-// packages must satisfy it. A plan that needs one of the interfaces below fails at once for a repo that lacks it.
+// Repo is the part of gitrepo.Repo that Apply needs.
 type Repo interface {
 	Check(ctx context.Context, changes []gitrepo.Change, keep bool) error
-	Land(ctx context.Context, changes []gitrepo.Change, message string, keep bool) (hash string, err error)
-}
-
-// explainer is needed for Plan.Explain.
-type explainer interface {
 	Delegates(ctx context.Context, changes []gitrepo.Change) ([]string, error)
-}
-
-// editor is needed for Plan.Edit.
-type editor interface {
 	Write(ctx context.Context, changes []gitrepo.Change) error
-}
-
-// pusher is needed for Plan.Push.
-type pusher interface {
+	Land(ctx context.Context, changes []gitrepo.Change, message string, keep bool) (hash string, err error)
 	Push(ctx context.Context, commit string, inputs []string) (gitrepo.Pushed, error)
-}
-
-// writer has all that one plan needs. The parts that it does not need can be nil.
-type writer struct {
-	Repo
-	explainer
-	editor
-	pusher
-}
-
-func writerFor(repo Repo, p Plan) (writer, error) {
-	w := writer{Repo: repo}
-	w.explainer, _ = repo.(explainer)
-	w.editor, _ = repo.(editor)
-	w.pusher, _ = repo.(pusher)
-	if p.PushWith != nil {
-		w.pusher = p.PushWith
-	}
-	var missing string
-	switch {
-	case p.Explain && w.explainer == nil:
-		missing = "Delegates"
-	case p.Edit && w.editor == nil:
-		missing = "Write"
-	case p.Push && w.pusher == nil:
-		missing = "Push"
-	default:
-		return w, nil
-	}
-	return w, fmt.Errorf("%w: %T lacks the method %s of gitrepo.Repo", errors.ErrUnsupported, repo, missing)
 }
 
 // PushFunc has the signature of gitrepo.Repo.Push.
 type PushFunc func(ctx context.Context, commit string, inputs []string) (gitrepo.Pushed, error)
-
-// Push calls f.
-func (f PushFunc) Push(ctx context.Context, commit string, inputs []string) (gitrepo.Pushed, error) {
-	return f(ctx, commit, inputs)
-}
 
 // SkipCI adds "[ci skip]" to a commit message, so that the commit does not make apl-operator reconcile.
 func SkipCI(message string) string { return strings.Replace(message, "\n", " [ci skip]\n", 1) }
@@ -102,13 +54,9 @@ type Result struct {
 // Apply writes all changes or none, commits only those files, and pushes. If another run has just committed the same
 // changes, Apply still pushes, and returns gitrepo.ErrNothingToCommit. Use the Failure function to ignore that error.
 func Apply(ctx context.Context, repo Repo, p Plan) (r Result, err error) {
-	w, err := writerFor(repo, p)
-	if err != nil {
-		return r, err
-	}
 	err = p.Refusal
 	if p.Explain && !p.NoCommit && len(p.Changes) > 0 {
-		r.Git, err = w.Delegates(ctx, p.Changes)
+		r.Git, err = repo.Delegates(ctx, p.Changes)
 		if err != nil {
 			err = fmt.Errorf("inspect the repo: %w", err)
 		}
@@ -118,15 +66,19 @@ func Apply(ctx context.Context, repo Repo, p Plan) (r Result, err error) {
 	switch {
 	case len(p.Changes) == 0:
 	case p.DryRun && !inPlace:
-		err = errors.Join(err, w.Check(ctx, p.Changes, p.NoCommit))
+		err = errors.Join(err, repo.Check(ctx, p.Changes, p.NoCommit))
 	case p.DryRun, err != nil:
 	case inPlace:
-		err = w.Write(ctx, p.Changes)
+		err = repo.Write(ctx, p.Changes)
 	default:
-		r.Commit, err = w.Land(ctx, p.Changes, p.Message, p.NoCommit)
+		r.Commit, err = repo.Land(ctx, p.Changes, p.Message, p.NoCommit)
 	}
 	if p.Push && !p.DryRun && Failure(err) == nil {
-		if err := r.Push(ctx, w, p.Inputs...); err != nil {
+		push := repo.Push
+		if p.PushWith != nil {
+			push = p.PushWith
+		}
+		if err := r.Push(ctx, push, p.Inputs...); err != nil {
 			return r, err
 		}
 	}
@@ -143,8 +95,8 @@ func Failure(err error) error {
 
 // Push pushes r.Commit, or HEAD if r.Commit is empty. If the remote has new commits, Push rebases. It fails if those
 // commits change .apl.yaml or one of the input files, because the plan could be out of date.
-func (r *Result) Push(ctx context.Context, repo pusher, inputs ...string) error {
-	pushed, err := repo.Push(ctx, r.Commit, append([]string{layout.ConfigFile}, inputs...))
+func (r *Result) Push(ctx context.Context, push PushFunc, inputs ...string) error {
+	pushed, err := push(ctx, r.Commit, append([]string{layout.ConfigFile}, inputs...))
 	if err == nil || pushed.Onto != "" {
 		r.Pushed = &pushed
 		if r.Commit != "" {

@@ -12,6 +12,8 @@ import (
 
 // repo records its calls. Its remote has always moved on.
 type repo struct {
+	commit.Repo // The tests call neither Delegates nor Write.
+
 	calls      []string
 	land, push error
 }
@@ -57,17 +59,6 @@ func TestRunPushes(t *testing.T) {
 		got, err := commit.Apply(t.Context(), &tc.repo, tc.plan)
 		if calls := strings.Join(tc.repo.calls, " "); calls != tc.calls || got.Commit != tc.commit || !errors.Is(err, tc.err) {
 			t.Errorf("%s: calls %q, commit %q, error %v", reason, calls, got.Commit, err)
-		}
-	}
-}
-
-func TestMissingMethodWritesNothing(t *testing.T) {
-	for method, plan := range map[string]commit.Plan{"Delegates": {Explain: true}, "Write": {Edit: true, NoCommit: true}, "Push": {Push: true}} {
-		var full repo
-		plan.Changes = []gitrepo.Change{{Path: "a"}}
-		_, err := commit.Apply(t.Context(), struct{ commit.Repo }{&full}, plan)
-		if !errors.Is(err, errors.ErrUnsupported) || !strings.Contains(err.Error(), method) || len(full.calls) > 0 {
-			t.Errorf("without %s: calls %q, error %v", method, full.calls, err)
 		}
 	}
 }

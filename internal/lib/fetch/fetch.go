@@ -1,5 +1,5 @@
 // Package fetch holds what the downloads of one command share: the indexes that it has, the repositories that have not
-// answered, and its progress. A command opens several chart stores, and their API is public, so all this travels in the context.
+// answered, and its progress. A command opens several chart stores and git clients, so all this travels in the context.
 package fetch
 
 import (
@@ -41,24 +41,18 @@ type Run struct {
 	active activity
 }
 
-type contextKey int
-
-const (
-	runKey contextKey = iota
-	cacheOnlyKey
-	dependencyKey
-)
+type runKey struct{}
 
 // WithRun returns a context whose downloads belong to a run. A context that has a run keeps it.
 func WithRun(ctx context.Context, run *Run) context.Context {
-	if ctx.Value(runKey) != nil {
+	if ctx.Value(runKey{}) != nil {
 		return ctx
 	}
-	return context.WithValue(ctx, runKey, run)
+	return context.WithValue(ctx, runKey{}, run)
 }
 
 func runOf(ctx context.Context) *Run {
-	if run, hasRun := ctx.Value(runKey).(*Run); hasRun {
+	if run, hasRun := ctx.Value(runKey{}).(*Run); hasRun {
 		return run
 	}
 	return &Run{}

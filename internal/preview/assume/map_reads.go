@@ -7,7 +7,6 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
@@ -130,8 +129,8 @@ func (m *Map) reachedOnceMended(n *graph.Node) (files []string) {
 	}
 	sources, _ := render.AllSources(app) // The Application is reported as invalid.
 	for _, s := range group.Where(sources, argocd.Source.Renders) {
-		reads := n.Side.Reader()
-		loaded := m.Loader.Load(fetch.CacheOnly(m.ctx), reads, app, "", s)
+		reads := n.Side.ReaderOf(source.CacheOnly)
+		loaded := m.Loader.Load(m.ctx, reads, app, "", s)
 		files = append(files, reached(loaded, reads)...)
 	}
 	return files

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
@@ -90,17 +89,17 @@ func (s *FetchScope) addWithOwners(p *Pair) {
 // loadInput reads the files of a source, with the network only if the scope allows that.
 func (n *Node) loadInput(ctx context.Context, from argocd.Source) *Input {
 	g := n.Side.Graph
-	load := func(ctx context.Context) *Input {
-		in := &Input{Reads: n.Side.Reader(), namespace: n.App.DestinationNamespace(), first: &firstRender{}, isCacheOnly: fetch.IsCacheOnly(ctx)}
+	load := func(mode source.Mode) *Input {
+		in := &Input{Reads: n.Side.ReaderOf(mode), namespace: n.App.DestinationNamespace(), first: &firstRender{}, isCacheOnly: mode == source.CacheOnly}
 		in.Source = g.Loader.Load(ctx, in.Reads, n.App, n.namespace, from)
 		return in
 	}
 	if !g.FetchScope.includes(n, from) {
-		if cached := load(fetch.CacheOnly(ctx)); cached.Declares != render.Likely {
+		if cached := load(source.CacheOnly); cached.Declares != render.Likely {
 			return cached
 		}
 	}
-	return load(ctx)
+	return load(source.MayFetch)
 }
 
 // parallelFetches is the number of apps that may wait for servers at once.

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"context"
 	"strings"
-
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 )
 
 // Head names the default branch if the clone does not know which that is.
@@ -18,8 +16,6 @@ const Here = "(this repo)"
 type target struct {
 	// named is the branch that --base names, and standard the default branch. Either is empty if it is not known.
 	named, standard string
-	// mayHoldBase reports whether a branch has the base commit, or is not in the clone.
-	mayHoldBase func(branch string) bool
 	// assumed holds the branches that count because no app follows one that does. If it is nil, all branches count.
 	assumed map[string]bool
 	// followed counts the branches that apps follow.
@@ -30,17 +26,6 @@ func (r *Repo) findTarget(ctx context.Context) *target {
 	t := &target{standard: r.own.branchOf(ctx, "refs/remotes/origin/HEAD")}
 	if base := r.options.Base; base != Head && base != "@" { // HEAD is the branch of the change, not its target.
 		t.named = r.own.branchOf(ctx, base)
-	}
-	var answers concurrent.Cache[string, string]
-	t.mayHoldBase = func(branch string) bool {
-		_, err := answers.Try(branch, func() (string, error) {
-			ref, _ := r.own.resolve(branch)
-			if ref == "" || branch == Head {
-				return "", nil
-			}
-			return r.own.git.Line(ctx, "merge-base", "--is-ancestor", r.Commit, ref)
-		})
-		return err == nil
 	}
 	return t
 }
@@ -63,10 +48,7 @@ func (t *target) includes(branch string) bool {
 }
 
 func (t *target) mayBe(branch string) bool {
-	if t.named == "" {
-		return t.mayHoldBase(branch)
-	}
-	return branch == t.named || branch == Head
+	return t.named == "" || branch == t.named || branch == Head
 }
 
 // Branch returns the branch of this repo that a source follows. It returns "" for a tag, a commit or another repo.

@@ -73,18 +73,10 @@ func dependencies(t *Tree, dir string) (urls []string) {
 	return urls
 }
 
-// modeOf returns a suffix for the keys of caches. What one app may take only from the chart cache, another may fetch.
-func modeOf(ctx context.Context) string {
-	if fetch.IsCacheOnly(ctx) {
-		return "-cached"
-	}
-	return ""
-}
-
 // locate finds the folder of a source, once for each side.
-func (s *Side) locate(ctx context.Context, src chart.Source) (*located, error) {
-	return s.located.Try(fmt.Sprintf("%q", []string{src.RepoURL, src.Chart, src.Path, src.Revision, modeOf(ctx)}), func() (*located, error) {
-		found, err := s.find(ctx, src)
+func (s *Side) locate(ctx context.Context, mode Mode, src chart.Source) (*located, error) {
+	return s.located.Try(fmt.Sprintf("%q", []string{src.RepoURL, src.Chart, src.Path, src.Revision, string(mode)}), func() (*located, error) {
+		found, err := s.find(ctx, mode, src)
 		if err == nil && s == s.repo.Base && s.repo.options.Fetch { // The base vouches for the hosts that its charts name.
 			s.repo.trustDependencies(found.files, found.dir)
 		}
@@ -92,37 +84,37 @@ func (s *Side) locate(ctx context.Context, src chart.Source) (*located, error) {
 	})
 }
 
-func (s *Side) find(ctx context.Context, src chart.Source) (*located, error) {
+func (s *Side) find(ctx context.Context, mode Mode, src chart.Source) (*located, error) {
 	r, dir := s.repo, path.Clean(src.Path)
 	if src.Chart != "" {
-		found, err := r.store.Locate(ctx, src)
+		found, err := r.storeFor(mode).Locate(ctx, src)
 		if err != nil {
 			return nil, r.explain(err, src)
 		}
-		return s.inFolder(ctx, found, ".")
+		return s.inFolder(mode, found, ".")
 	}
 	if !fs.ValidPath(dir) {
 		return nil, fmt.Errorf("path %s: %w", src.Path, errOutside)
 	}
-	files := s.Files
+	files := s.files
 	if local := r.cloneOf(src.RepoURL, src.Revision); r.options.Charts != "" && (local == nil || local == r.charts) {
-		if c, err := s.standIn(ctx, src, local != nil); !errors.Is(err, chart.ErrNotFound) || errors.Is(err, ErrUnavailable) {
+		if c, err := s.standIn(ctx, mode, src, local != nil); !errors.Is(err, chart.ErrNotFound) || errors.Is(err, ErrUnavailable) {
 			return c, err
 		}
 		if local != nil && !local.is(src.RepoURL) { // another repo, which happens to have the tag
 			files = r.download
 		}
 	}
-	t, err := files(ctx, src.RepoURL, src.Revision)
+	t, err := files(ctx, mode, src.RepoURL, src.Revision)
 	if err != nil {
 		return nil, err
 	}
-	return s.inTree(ctx, t, dir), nil
+	return s.inTree(ctx, mode, t, dir), nil
 }
 
 // standIn reads a git source from --charts: at its revision if the clone is of that repo, or else from the files as they are.
 // A clone that lacks the revision stands in for nothing.
-func (s *Side) standIn(ctx context.Context, src chart.Source, sameRepo bool) (*located, error) {
+func (s *Side) standIn(ctx context.Context, mode Mode, src chart.Source, sameRepo bool) (*located, error) {
 	r, dir, revision := s.repo, path.Clean(src.Path), appspec.ShortRevision(src.Revision)
 	if strings.HasPrefix(src.RepoURL, "oci://") {
 		return nil, chart.ErrNotFound
@@ -141,14 +133,14 @@ func (s *Side) standIn(ctx context.Context, src chart.Source, sameRepo bool) (*l
 			if _, err := t.Stat(path.Join(dir, chartFile)); errors.Is(err, fs.ErrNotExist) {
 				return nil, chart.ErrNotFound
 			}
-			return s.inTree(ctx, t, dir), nil
+			return s.inTree(ctx, mode, t, dir), nil
 		}
 	}
-	found, err := r.store.Locate(ctx, chart.Source{Path: dir, Revision: r.options.Charts})
+	found, err := r.storeFor(mode).Locate(ctx, chart.Source{Path: dir, Revision: r.options.Charts})
 	if err != nil {
 		return nil, err
 	}
-	substitute, err := s.inFolder(ctx, found, dir)
+	substitute, err := s.inFolder(mode, found, dir)
 	if err != nil {
 		return nil, err
 	}
@@ -158,7 +150,7 @@ func (s *Side) standIn(ctx context.Context, src chart.Source, sameRepo bool) (*l
 }
 
 // inFolder returns a chart of the cache or of --charts. Its files are the repo around it if it lies in the folder dir.
-func (s *Side) inFolder(ctx context.Context, found *chart.Located, dir string) (*located, error) {
+func (s *Side) inFolder(mode Mode, found *chart.Located, dir string) (*located, error) {
 	folder, _ := filepath.Abs(found.Dir()) // on an error, the folder cannot be listed
 	root, inRepo := strings.CutSuffix(folder, filepath.FromSlash("/"+dir))
 	if !inRepo {
@@ -168,14 +160,14 @@ func (s *Side) inFolder(ctx context.Context, found *chart.Located, dir string) (
 	if err != nil {
 		return nil, err
 	}
-	key := func() string { return folder + modeOf(ctx) }
+	key := func() string { return folder + string(mode) }
 	read := func() (*chart.Chart, error) { return found.LoadFor(s.repo.options.Helm) }
 	return &located{files: t, dir: dir, note: found.Note(), digest: s.repo.digestOf(found), key: key, read: read}, nil
 }
 
 // inTree returns a folder of a tree. Helm reads only from disk, so loading a chart writes out its inputs.
-func (s *Side) inTree(ctx context.Context, t *Tree, dir string) *located {
-	key := func() string { return t.chartKey(dir) + modeOf(ctx) }
+func (s *Side) inTree(ctx context.Context, mode Mode, t *Tree, dir string) *located {
+	key := func() string { return t.chartKey(dir) + string(mode) }
 	read := func() (*chart.Chart, error) {
 		if _, err := t.Stat(path.Join(dir, chartFile)); errors.Is(err, fs.ErrNotExist) {
 			return nil, fmt.Errorf("%w in %s: missing %s", chart.ErrNotFound, dir, chartFile)
@@ -186,7 +178,7 @@ func (s *Side) inTree(ctx context.Context, t *Tree, dir string) *located {
 		if err := t.export(ctx, root, inputs(t, dir)); err != nil {
 			return nil, err
 		}
-		found, err := s.repo.store.Locate(ctx, chart.Source{Path: dir, Revision: root})
+		found, err := s.repo.storeFor(mode).Locate(ctx, chart.Source{Path: dir, Revision: root})
 		if err != nil {
 			return nil, err
 		}
@@ -204,8 +196,8 @@ func (r *Repo) digestOf(found *chart.Located) string {
 }
 
 // dependency returns the files of a chart that another one depends on. It reads none of them.
-func (r *Repo) dependency(ctx context.Context, src chart.Source) (render.Chart, error) {
-	found, err := r.store.Locate(fetch.AsDependency(ctx), src)
+func (r *Repo) dependency(ctx context.Context, mode Mode, src chart.Source) (render.Chart, error) {
+	found, err := r.storeFor(mode).LocateDependency(ctx, src)
 	if err != nil {
 		return render.Chart{}, err
 	}

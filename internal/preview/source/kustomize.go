@@ -51,7 +51,7 @@ func (r *Repo) Configure(major helmversion.Major, buildOptions *string) error {
 // no credentials but those in the URL.
 func (r *Reader) Download(ctx context.Context, address string) ([]byte, error) {
 	repo := r.side.repo
-	if !repo.fetches(ctx) || !repo.mayContact(address) {
+	if !repo.fetches(r.mode) || !repo.mayContact(address) {
 		return nil, fmt.Errorf("%s is %w; pass --fetch", urlmask.URL(address), ErrUnavailable)
 	}
 	return repo.downloads.Try(address, func() ([]byte, error) {

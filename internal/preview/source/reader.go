@@ -29,6 +29,7 @@ type Reader struct {
 	Elsewhere []Place
 
 	side    *Side
+	mode    Mode
 	content strings.Builder
 }
 
@@ -36,7 +37,10 @@ type Reader struct {
 type Place struct{ URL, Path string }
 
 // Reader returns a reader that has read nothing yet.
-func (s *Side) Reader() *Reader { return &Reader{side: s} }
+func (s *Side) Reader() *Reader { return s.ReaderOf(MayFetch) }
+
+// ReaderOf is like Reader, but takes a mode.
+func (s *Side) ReaderOf(mode Mode) *Reader { return &Reader{side: s, mode: mode} }
 
 // Content returns a fingerprint of the names and the content of all files that were read from the side. A missing file
 // adds nothing to the fingerprint, so the fingerprint changes when that file is created.
@@ -52,7 +56,7 @@ func (r *Reader) Source(ctx context.Context, src chart.Source) (render.Checkout,
 		revision = r.follow(src.RepoURL, src.Revision)
 		r.noteElsewhere(src.RepoURL, path.Clean(src.Path))
 	}
-	folder, err := r.side.locate(ctx, src)
+	folder, err := r.side.locate(ctx, r.mode, src)
 	if err != nil {
 		return render.Checkout{}, err
 	}
@@ -67,7 +71,7 @@ func (r *Reader) Source(ctx context.Context, src chart.Source) (render.Checkout,
 		load := func() (*chart.Chart, string, error) { return r.side.repo.load(folder) }
 		return render.Chart{
 			Key: folder.key(), Digest: folder.digest, Files: folder.files, Folders: inputs(folder.files, folder.dir), Inexact: folder.inexact, Load: load,
-			Dependency: func(src chart.Source) (render.Chart, error) { return r.side.repo.dependency(ctx, src) },
+			Dependency: func(src chart.Source) (render.Chart, error) { return r.side.repo.dependency(ctx, r.mode, src) },
 		}
 	}
 	return checkout, nil
@@ -78,7 +82,7 @@ func (r *Reader) Source(ctx context.Context, src chart.Source) (render.Checkout,
 func (r *Reader) Repo(ctx context.Context, url, revision string) (render.Checkout, error) {
 	r.vouchFor(url)
 	checkout := render.Checkout{Dir: ".", Revision: r.follow(url, revision)}
-	tree, err := r.side.Files(ctx, url, revision)
+	tree, err := r.side.files(ctx, r.mode, url, revision)
 	if err != nil {
 		checkout.Files = missingRepo{r, url, err}
 		return checkout, nil //nolint:nilerr // the files return it

@@ -49,6 +49,10 @@ func (s *Side) IsMapped(url string) bool { return s.repo.mapped[repoID(url)] != 
 
 // Files returns a repo at a revision: s.Tree, a commit of a clone on this machine, or a tree in the cache.
 func (s *Side) Files(ctx context.Context, url, revision string) (*Tree, error) {
+	return s.files(ctx, MayFetch, url, revision)
+}
+
+func (s *Side) files(ctx context.Context, mode Mode, url, revision string) (*Tree, error) {
 	if s.Own(url, revision) {
 		return s.Tree, nil
 	}
@@ -59,8 +63,8 @@ func (s *Side) Files(ctx context.Context, url, revision string) (*Tree, error) {
 			return t, err
 		}
 	}
-	t, err := s.repo.download(ctx, url, revision)
-	if local != nil && errors.Is(err, ErrUnavailable) && !s.repo.fetches(ctx) {
+	t, err := s.repo.download(ctx, mode, url, revision)
+	if local != nil && errors.Is(err, ErrUnavailable) && !s.repo.fetches(mode) {
 		return nil, fmt.Errorf("%s is %w in the clone %s; run git fetch --tags there, or pass --fetch",
 			appspec.ShortRevision(revision), ErrUnavailable, local.git.Dir)
 	}
@@ -83,10 +87,10 @@ func (r *Repo) cloneOf(url, revision string) *clone {
 }
 
 // download returns a repo from the cache, which it fills if Fetch is set.
-func (r *Repo) download(ctx context.Context, url, revision string) (*Tree, error) {
+func (r *Repo) download(ctx context.Context, mode Mode, url, revision string) (*Tree, error) {
 	src := chart.Source{RepoURL: url, Revision: revision}
 	if _, host, _ := parseURL(url); host == "" {
-		if !r.fetches(ctx) || !r.trusts(url) {
+		if !r.fetches(mode) || !r.trusts(url) {
 			return nil, fmt.Errorf("%s is %w: it is not the URL of a server; pass --repo-map URL=DIR", urlmask.URL(url), ErrUnavailable)
 		}
 		if strings.HasPrefix(url, "/") {
@@ -94,7 +98,7 @@ func (r *Repo) download(ctx context.Context, url, revision string) (*Tree, error
 			r.Trust(src.RepoURL)
 		}
 	}
-	found, err := r.store.Repo(ctx, src)
+	found, err := r.storeFor(mode).Repo(ctx, src)
 	if err != nil {
 		return nil, r.explain(err, src)
 	}
@@ -103,9 +107,6 @@ func (r *Repo) download(ctx context.Context, url, revision string) (*Tree, error
 	}
 	return r.folder(found.Dir(), found.Note())
 }
-
-// fetches reports whether the network may be used.
-func (r *Repo) fetches(ctx context.Context) bool { return r.options.Fetch && !fetch.IsCacheOnly(ctx) }
 
 func (r *Repo) folder(dir, note string) (*Tree, error) {
 	return r.folders.Try(dir+"\x00"+note, func() (*Tree, error) {

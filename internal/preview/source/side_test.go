@@ -25,7 +25,7 @@ type loadedChart struct {
 
 func loadChart(t *testing.T, side *Side, src chart.Source) (*loadedChart, error) {
 	t.Helper()
-	folder, err := side.locate(t.Context(), src)
+	folder, err := side.locate(t.Context(), MayFetch, src)
 	if err != nil {
 		return nil, err
 	}

@@ -29,9 +29,6 @@ type File struct {
 type Result struct {
 	// Files holds the text of each template by its name. Partials have none.
 	Files map[string]string
-	// Called lists the functions that were called, except for those that only pass on or inspect their arguments. The
-	// function keys does not count where its order cannot matter, as in "keys . | sortAlpha".
-	Called []string
 }
 
 // Options changes how templates run. The zero value runs them as Helm does.
@@ -49,8 +46,7 @@ type Options struct {
 // render is the state of one call of Render.
 type render struct {
 	*budget
-	called map[string]bool
-	asked  *Asked
+	asked *Asked
 }
 
 // Render runs the templates, which are keyed by name. If a bound is exceeded, the error wraps limit.ErrLimit and quotes
@@ -61,7 +57,7 @@ func Render(ctx context.Context, major helmversion.Major, files map[string]File,
 			err = fmt.Errorf("rendering template failed: %v", cause)
 		}
 	}()
-	r := &render{budget: newBudget(ctx), called: map[string]bool{}, asked: options.Asked}
+	r := &render{budget: newBudget(ctx), asked: options.Asked}
 	set, err := r.templates(major, files, options)
 	if err != nil {
 		return Result{}, err
@@ -81,7 +77,6 @@ func Render(ctx context.Context, major helmversion.Major, files map[string]File,
 		}
 		result.Files[name] = withoutNoValue(text)
 	}
-	result.Called = slices.Sorted(maps.Keys(r.called))
 	return result, nil
 }
 

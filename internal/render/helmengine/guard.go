@@ -26,7 +26,6 @@ func (r *render) guard(name string, function any) any {
 	}
 	plain := plainName(name)
 	return reflect.MakeFunc(guarded, func(args []reflect.Value) []reflect.Value {
-		r.called[name] = true
 		if err := r.admit(plain, flatten(args, signature.IsVariadic())); err != nil {
 			return failed(err)
 		}

@@ -16,7 +16,7 @@ type Single struct {
 // NewSingle returns a Single whose templates have two sets of functions. Those that get a guard must have the
 // parameters of Helm's function of the same name, if there is one.
 func NewSingle(ctx context.Context, guarded, unguarded template.FuncMap) *Single {
-	r := &render{budget: newBudget(ctx), called: map[string]bool{}}
+	r := &render{budget: newBudget(ctx)}
 	functions := r.guardAll(guarded, nil)
 	maps.Copy(functions, unguarded)
 	return &Single{render: r, functions: functions}

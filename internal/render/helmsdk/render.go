@@ -14,7 +14,6 @@ import (
 // Rendered is the output of a chart.
 type Rendered struct {
 	Documents map[string][]string // by the name of their template
-	Variance  Variance
 }
 
 // render runs the templates of c in package helmengine.
@@ -39,7 +38,7 @@ func render(ctx context.Context, l library, c *chart.Chart, coalesced map[string
 		}
 	}
 	result, err := helmengine.Render(ctx, l.major(), files, r.Engine)
-	return Rendered{Documents: splitAll(result.Files, l.split), Variance: varianceOf(result.Called)}, err
+	return Rendered{Documents: splitAll(result.Files, l.split)}, err
 }
 
 // fileReader returns a function that gives the text of one of the files, or "" for another name.

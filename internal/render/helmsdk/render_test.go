@@ -143,12 +143,16 @@ func TestFunctionsAreHelms(t *testing.T) {
 		".Values.text", ".Values.map", ".Values.list", ".Values.none", ".Values.number", ".Chart", "nil", "2", "-1", "1i", `""`, `"a"`,
 		`"[1, 2]"`, `"{\"a\": 1}"`, `"a = 1"`, `"%3v"`,
 	}
+	// These functions are slow, or depend on chance, the clock or the order of a map.
+	unsteady := strings.Fields(`derivePassword genPrivateKey genCA genCAWithKey genSelfSignedCert genSelfSignedCertWithKey genSignedCert
+		genSignedCertWithKey bcrypt htpasswd encryptAES randAlpha randAlphaNum randAscii randNumeric randBytes randInt shuffle uuidv4
+		now ago durationRound date dateInZone date_in_zone htmlDate htmlDateInZone keys values`)
 	for version, l := range libraries {
 		t.Run(version, func(t *testing.T) {
 			var steady []string
 			for _, name := range functionsOf(t, version) {
 				known := bothWays(t, l, "{{ if false }}{{ "+name+" }}{{ end }}")
-				if !known || varianceOf([]string{name}) != Steady || name == "derivePassword" {
+				if !known || slices.Contains(unsteady, name) {
 					continue
 				}
 				steady = append(steady, name)

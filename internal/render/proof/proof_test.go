@@ -9,7 +9,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
-	"github.com/kubectl-apl/kubectl-apl/internal/render/helmsdk"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/proof"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -59,16 +58,16 @@ func TestRandomBesideAChange(t *testing.T) {
 	const call = "{{ randAlpha 20 }}"
 	for name, c := range map[string]struct {
 		template, value, file string
-		want                  helmsdk.Variance
+		isRandom              bool
 	}{
-		"a call":                  {template: call, want: helmsdk.Chance},
-		"a call in parentheses":   {template: `{{ (now).UnixNano }}`, want: helmsdk.Chance},
-		"a call in a definition":  {template: `{{ define "d" }}` + call + `{{ end }}{{ include "d" . }}`, want: helmsdk.Chance},
-		"tpl of a value":          {template: `{{ tpl (index .Values.list 0) . }}`, value: call, want: helmsdk.Chance},
-		"tpl of a file":           {template: `{{ tpl (.Files.Get "file.txt") . }}`, file: call, want: helmsdk.Chance},
-		"tpl of a literal":        {template: `{{ tpl "` + call + `" . }}`, want: helmsdk.Chance},
-		"a key":                   {template: `{{ genPrivateKey "ed25519" | b64enc }}`, want: helmsdk.Fresh},
-		"values that are changed": {template: `{{ if .Values.seen }}{{ fail "twice" }}{{ end }}{{ $_ := set .Values "seen" 1 }}` + call, want: helmsdk.Chance},
+		"a call":                  {template: call, isRandom: true},
+		"a call in parentheses":   {template: `{{ (now).UnixNano }}`, isRandom: true},
+		"a call in a definition":  {template: `{{ define "d" }}` + call + `{{ end }}{{ include "d" . }}`, isRandom: true},
+		"tpl of a value":          {template: `{{ tpl (index .Values.list 0) . }}`, value: call, isRandom: true},
+		"tpl of a file":           {template: `{{ tpl (.Files.Get "file.txt") . }}`, file: call, isRandom: true},
+		"tpl of a literal":        {template: `{{ tpl "` + call + `" . }}`, isRandom: true},
+		"a key":                   {template: `{{ genPrivateKey "ed25519" | b64enc }}`, isRandom: true},
+		"values that are changed": {template: `{{ if .Values.seen }}{{ fail "twice" }}{{ end }}{{ $_ := set .Values "seen" 1 }}` + call, isRandom: true},
 		"a call that is skipped":  {template: `{{ if .Values.off }}` + call + `{{ end }}`},
 		"sorted keys":             {template: `{{ keys .Values | sortAlpha }}`},
 		"names that are no calls": {template: `now {{ .Values.now }}{{ "now" }}{{/* now */}}`},
@@ -82,9 +81,8 @@ func TestRandomBesideAChange(t *testing.T) {
 				if diff := cmp.Diff([]string{"data.real"}, paths); diff != "" {
 					t.Errorf("(-want +got)\n%s", diff)
 				}
-				got := loaded.Variance() //nolint:staticcheck // it is deprecated, and must keep working
-				if got != c.want || (len(random) > 0) != (c.want != helmsdk.Steady) {
-					t.Errorf("the variance is %d, want %d; random are %q", got, c.want, random)
+				if (len(random) > 0) != c.isRandom {
+					t.Errorf("the random fields are %q", random)
 				}
 			})
 		}

@@ -9,16 +9,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
-// Reviewer is a values repo that can check an app against its chart. The plans of reconcile and collect use it if their
-// repo implements it.
+// Reviewer checks an app against its chart, for the plans of reconcile and collect.
 type Reviewer interface {
 	// Review checks the changes to an app's files. A finding that is an error holds back all of them, and an error ends
 	// the run.
 	Review(ctx context.Context, id app.ID, changes []gitrepo.Change) ([]finding.Finding, error)
-}
-
-// ChartLoader is a values repo that can load the charts of an app.
-type ChartLoader interface {
 	// AppCharts returns an app's chart before and after some changes. Each is nil if it is not available.
 	AppCharts(ctx context.Context, id app.ID, changes []gitrepo.Change) (before, after *chart.Chart)
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 )
@@ -49,6 +50,14 @@ func (f *fetched) Repo(ctx context.Context, url, revision string) (render.Checko
 	// The origin ends with the start of the commit or the digest.
 	origin := located.Origin()
 	return f.open(located, origin[strings.LastIndex(origin, " ")+1:])
+}
+
+// BuildOptions implements render.Repos. The options of the environments' Argo CD are not known.
+func (*fetched) BuildOptions() kustomize.Flags { return kustomize.Flags{} }
+
+// Download implements render.Repos.
+func (*fetched) Download(context.Context, string) ([]byte, error) {
+	return nil, render.Unsupported("a file at a URL is not supported in a kustomization")
 }
 
 func (f *fetched) archive(ctx context.Context, source chart.Source) (render.Checkout, error) {
