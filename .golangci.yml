@@ -40,7 +40,12 @@ linters:
     depguard:
       rules:
         helm:
-          files: [&all "${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**", "!$test", "!**/{internal/render/helmsdk,pkg/chart,pkg/values}/*.go"]
+          files:
+            - &all "${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**"
+            - "!$test"
+            - "!**/internal/render/helmsdk/*.go"
+            - "!**/pkg/chart/*.go"
+            - "!**/pkg/values/*.go"
           deny: [{pkg: helm.sh/helm, desc: &confined ".golangci.yml confines this library to other packages"}]
         helm-in-values: # It takes Helm's merge and coalescing. Loading and rendering belong to pkg/chart.
           list-mode: lax
@@ -51,9 +56,18 @@ linters:
           files:
             - *all
             - "!$test"
-            - "!**/{internal/valuesrepo/helmfileinput,internal/lib/plainyaml,pkg/config,pkg/secret,pkg/values}/*.go"
-            - "!**/internal/{render/appset/functions,render/kustomize/parse,render/directory}.go"
-            - "!**/internal/{render/helmengine/functions,lib/limit/yaml,model/anchors/anchors,lib/treediff/structure}.go"
+            - "!**/internal/valuesrepo/helmfileinput/*.go"
+            - "!**/internal/lib/plainyaml/*.go"
+            - "!**/pkg/config/*.go"
+            - "!**/pkg/secret/*.go"
+            - "!**/pkg/values/*.go"
+            - "!**/internal/render/appset/functions.go"
+            - "!**/internal/render/kustomize/parse.go"
+            - "!**/internal/render/directory.go"
+            - "!**/internal/render/helmengine/functions.go"
+            - "!**/internal/lib/limit/yaml.go"
+            - "!**/internal/model/anchors/anchors.go"
+            - "!**/internal/lib/treediff/structure.go"
             - "!**/pkg/manifest/split.go"
           deny:
             - {pkg: go.yaml.in/yaml, desc: *confined}
@@ -81,23 +95,39 @@ linters:
           files: [*all, "!**/pkg/chart/*.go"]
           deny: [{pkg: oras.land/oras-go, desc: *confined}, {pkg: github.com/opencontainers/image-spec, desc: *confined}]
         go-git:
-          files: [*all, "!**/{internal/controller/clone,internal/git/filelog,pkg/gitrepo}/**"]
+          files:
+            - *all
+            - "!**/internal/controller/clone/**"
+            - "!**/internal/git/filelog/**"
+            - "!**/pkg/gitrepo/**"
           deny: [{pkg: github.com/go-git, desc: *confined}]
         client-go:
           files:
             - "${config-path}/{cmd/kubectl-apl,config,internal,pkg,plugin/printer}/**"
-            - "!**/{internal/instances/run,pkg/cluster}/**"
-            - "!**/internal/{controller,controller/instances}/*.go"
-            - "!**/internal/{kube/apicheck,model/apitypes,lib/notranslations}/*.go"
+            - "!**/internal/instances/run/**"
+            - "!**/pkg/cluster/**"
+            - "!**/internal/controller/*.go"
+            - "!**/internal/controller/instances/*.go"
+            - "!**/internal/kube/apicheck/*.go"
+            - "!**/internal/model/apitypes/*.go"
+            - "!**/internal/lib/notranslations/*.go"
           deny: [{pkg: k8s.io/cli-runtime, desc: *confined}, {pkg: k8s.io/client-go, desc: *confined}, {pkg: k8s.io/kubectl, desc: *confined}]
         apiserver:
-          files: [*all, "!$test", "!**/internal/kube/{apicheck,limitrange}/*.go"]
+          files:
+            - *all
+            - "!$test"
+            - "!**/internal/kube/apicheck/*.go"
+            - "!**/internal/kube/limitrange/*.go"
           deny:
             - {pkg: k8s.io/apiextensions-apiserver, desc: *confined}
             - {pkg: k8s.io/apiserver, desc: *confined}
             - {pkg: k8s.io/kubernetes, desc: *confined}
         controller-runtime:
-          files: ["${config-path}/{cmd/kubectl-apl,config,internal,pkg,plugin}/**", "!$test", "!**/internal/{controller,controller/instances}/*.go"]
+          files:
+            - "${config-path}/{cmd/kubectl-apl,config,internal,pkg,plugin}/**"
+            - "!$test"
+            - "!**/internal/controller/*.go"
+            - "!**/internal/controller/instances/*.go"
           deny: [{pkg: sigs.k8s.io/controller-runtime, desc: *confined}]
         unsafe: # go:linkname needs this import too.
           files: [$all, "!**/*_windows.go"]
@@ -164,7 +194,27 @@ linters:
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/test, desc: *test}
         pure:
           files:
-            - "${config-path}/pkg/{admission,app,argocd,artifact,catalog,check,config,drift,finding,inventory,layout,origin,preflight,scan,schema,secret,settings,stream,submission,valuefile,values}/**"
+            - "**/pkg/admission/*.go"
+            - "**/pkg/app/*.go"
+            - "**/pkg/argocd/*.go"
+            - "**/pkg/artifact/*.go"
+            - "**/pkg/catalog/*.go"
+            - "**/pkg/check/*.go"
+            - "**/pkg/config/*.go"
+            - "**/pkg/drift/*.go"
+            - "**/pkg/finding/*.go"
+            - "**/pkg/inventory/*.go"
+            - "**/pkg/layout/*.go"
+            - "**/pkg/origin/*.go"
+            - "**/pkg/preflight/*.go"
+            - "**/pkg/scan/*.go"
+            - "**/pkg/schema/*.go"
+            - "**/pkg/secret/*.go"
+            - "**/pkg/settings/*.go"
+            - "**/pkg/stream/*.go"
+            - "**/pkg/submission/*.go"
+            - "**/pkg/valuefile/*.go"
+            - "**/pkg/values/*.go"
             - "!$test"
           deny:
             - {pkg: log, desc: &pure "this package only takes and returns values"}

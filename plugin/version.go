@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 type versionInfo struct {
@@ -52,7 +53,7 @@ func NewCmdVersion(streams Streams, env Env) *cobra.Command {
 // newVersionInfo extracts the versions from the build information, which can be nil.
 func newVersionInfo(version string, info *debug.BuildInfo) versionInfo {
 	about := versionInfo{
-		APIVersion: "kubectl-apl/v1", Kind: "Version", Version: version,
+		APIVersion: finding.APIVersion, Kind: "Version", Version: version,
 		Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH, Helm: unknownVersion, ClientGo: unknownVersion,
 		Helm4: helmversion.V4.Version(),
 	}

@@ -10,8 +10,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/rules"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
-	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // TestValidateRules checks that each rule of validate has its severity.
@@ -29,7 +29,7 @@ func TestValidateRules(t *testing.T) {
 func TestReportsLinkToPages(t *testing.T) {
 	pages := readPages(t, "../../docs/rules")
 	for _, r := range rules.All() {
-		link := finding.RuleURL(strings.Replace(r.ID, "<id>", "github-pat", 1))
+		link := report.RuleURL(strings.Replace(r.ID, "<id>", "github-pat", 1))
 		file, anchor, isSection := strings.Cut(strings.TrimPrefix(link, rules.Repository+"/blob/main/docs/rules/"), "#")
 		hasHeading := strings.Contains(pages[file], "# `"+r.ID+"`\n")
 		hasAnchor := anchor == strings.NewReplacer("<", "", ">", "").Replace(r.ID)

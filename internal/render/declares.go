@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/yamltext"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
@@ -63,7 +63,7 @@ func wordsOfChartFile(name string, text []byte) words {
 	}
 	hasObjects := strings.Contains("/"+name, "/templates/") || strings.Contains("/"+name, "/crds/")
 	var kept []byte
-	for _, document := range dryrun.Split(string(text)) {
+	for _, document := range yamltext.Split(string(text)) {
 		isOther := hasObjects && isOtherObject(document)
 		for line := range strings.Lines(document) {
 			isComment := strings.HasPrefix(strings.TrimSpace(line), "#")

@@ -8,10 +8,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
-	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/stream"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -132,7 +132,7 @@ func likeApplication(object map[string]any) bool {
 	}
 	group, _, _ := strings.Cut(version, "/")
 	ours, _, _ := strings.Cut(argocd.APIVersion, "/")
-	return schema.Nearest(kind, []string{"AppProject", argocd.Kind, "ApplicationSet"}) == argocd.Kind && schema.Nearest(group, []string{ours}) == ours
+	return phrase.Nearest(kind, []string{"AppProject", argocd.Kind, "ApplicationSet"}) == argocd.Kind && phrase.Nearest(group, []string{ours}) == ours
 }
 
 // splitManifests moves the files that contain no Application from r.applications to r.manifests.

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
-	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
@@ -60,7 +60,7 @@ func (r *run) stray(file File) []finding.Finding {
 // meantValueFile returns the correct path if file looks like a misspelled value file, and "" otherwise.
 func meantValueFile(file string) string {
 	dir, name := path.Split(strings.ToLower(file))
-	meant := dir + schema.Nearest(name, []string{"values.custom.yaml", "values.managed.yaml"})
+	meant := dir + phrase.Nearest(name, []string{"values.custom.yaml", "values.managed.yaml"})
 	if _, ok := layout.Parse(meant); !ok || !strings.HasPrefix(dir, layout.ValuesDir+"/") {
 		return ""
 	}

@@ -6,12 +6,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
-	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -111,7 +111,7 @@ func (r *run) unknownApps(apps *settings.Apps) []finding.Finding {
 			break
 		}
 		const message = "no platform release uses this app's settings"
-		switch near := schema.Nearest(name, known); {
+		switch near := phrase.Nearest(name, known); {
 		case slices.Contains(former, name):
 			add(finding.Info, name, nil, message+": the platform dropped the app", "remove them")
 		case near != "" && !slices.Contains(names, near):
@@ -138,7 +138,7 @@ func (r *run) unknownFlags(apps *settings.Apps, name string, add func(finding.Se
 			if _, nested := value.(map[string]any); nested || slices.ContainsFunc(flags, func(f values.Path) bool { return f.HasPrefix(at) }) {
 				continue
 			}
-			if schema.Nearest(key, []string{last}) == last {
+			if phrase.Nearest(key, []string{last}) == last {
 				add(finding.Warning, name, at, fmt.Sprintf("unknown key; installation is controlled by %s", last), "did you mean "+last+"?")
 			}
 		}

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -55,7 +55,7 @@ func keyHint(key string, value any, names []string) string {
 			return fmt.Sprintf("write it as one key, %q; with --set, escape each dot as \\.", name)
 		}
 	}
-	if near := schema.Nearest(key, names); near != "" {
+	if near := phrase.Nearest(key, names); near != "" {
 		return fmt.Sprintf("did you mean %q?", near)
 	}
 	return wrongKey

@@ -30,11 +30,8 @@ const (
 	Unknown Result = "unknown"
 )
 
-// The apiVersion and kind of a Report.
-const (
-	APIVersion = "kubectl-apl/v1"
-	Kind       = "DiffReport"
-)
+// Kind is the kind of a Report.
+const Kind = "DiffReport"
 
 // Report is the result of comparing the repo's apps with the cluster.
 type Report struct {
@@ -90,7 +87,7 @@ type Input struct {
 
 // Run compares the apps one at a time. It returns an error if the cluster or the clone cannot be read.
 func (c *Comparer) Run(ctx context.Context, in Input) (*Report, error) {
-	report := &Report{APIVersion: APIVersion, Kind: Kind, Apps: []App{}}
+	report := &Report{APIVersion: finding.APIVersion, Kind: Kind, Apps: []App{}}
 	live := map[app.ID][]*argocd.Application{}
 	for _, a := range in.Live {
 		class, _ := a.Class()

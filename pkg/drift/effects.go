@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -137,7 +137,7 @@ func (u *appCheck) suggest(path values.Path, fallback string) string {
 	if moved = slices.Compact(moved); len(moved) == 1 {
 		return fmt.Sprintf("did you mean the new key %s?", moved[0])
 	}
-	if near := schema.Nearest(last.Key, siblings); near != "" {
+	if near := phrase.Nearest(last.Key, siblings); near != "" {
 		return fmt.Sprintf("did you mean %s?", u.after.maskedPath(parent.Key(near)))
 	}
 	return fallback

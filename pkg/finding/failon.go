@@ -21,10 +21,10 @@ func FailOns() []string {
 }
 
 // Fails reports whether any finding in the report fails the run.
-func (r *Report) Fails(on FailOn) bool { return slices.ContainsFunc(r.Findings, on.fails) }
+func (r *Report) Fails(on FailOn) bool { return slices.ContainsFunc(r.Findings, on.Fails) }
 
-// fails reports whether f fails a run. An unknown severity counts as an error.
-func (on FailOn) fails(f Finding) bool {
+// Fails reports whether f fails a run. An unknown severity counts as an error.
+func (on FailOn) Fails(f Finding) bool {
 	switch on {
 	case FailOnNever:
 		return false

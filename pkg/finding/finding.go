@@ -1,4 +1,4 @@
-// Package finding defines the results of checks, and writes reports of them as SARIF, JUnit or GitHub annotations.
+// Package finding defines the results of checks, and the report that holds them.
 package finding
 
 import (

@@ -84,13 +84,3 @@ func TestFails(t *testing.T) {
 		})
 	}
 }
-
-func TestRuleURL(t *testing.T) {
-	const want = "https://github.com/kubectl-apl/kubectl-apl/blob/main/docs/rules/"
-	if diff := cmp.Diff(want+"values-schema.md", finding.Rule{ID: "values-schema"}.URL()); diff != "" {
-		t.Errorf("a rule has a page of its own name (-want +got):\n%s", diff)
-	}
-	if diff := cmp.Diff(want+"a%20%28b%29%3Fc%23.md", finding.RuleURL("a (b)?c#")); diff != "" {
-		t.Errorf("an id cannot leave the address (-want +got):\n%s", diff)
-	}
-}

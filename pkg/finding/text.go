@@ -1,7 +1,6 @@
 package finding
 
 import (
-	"cmp"
 	"strconv"
 	"strings"
 	"unicode"
@@ -18,26 +17,6 @@ func (f Finding) Place() string {
 		}
 	}
 	return place
-}
-
-// text returns the path and the message, followed by the next step on its own line.
-func (f Finding) text() string {
-	text := f.Message
-	if f.Path != "" {
-		text = f.Path + ": " + text
-	}
-	if f.Next != "" {
-		text += "\nNext: " + f.Next
-	}
-	return Visible(text)
-}
-
-// level returns the severity, treating an unknown severity as Error.
-func (f Finding) level() Severity {
-	if f.Severity == Info || f.Severity == Warning {
-		return f.Severity
-	}
-	return Error
 }
 
 // Visible replaces unprintable characters other than tabs and line feeds with Go escapes, and invalid UTF-8 with
@@ -61,5 +40,3 @@ func hidden(r rune) bool { return r != '\n' && r != '\t' && !unicode.IsPrint(r) 
 
 // OneLine applies Visible to text and collapses all white space to single spaces.
 func OneLine(text string) string { return strings.Join(strings.Fields(Visible(text)), " ") }
-
-func (f Finding) subject() string { return cmp.Or(f.App, f.File, "the repo") }

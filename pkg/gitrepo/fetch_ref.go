@@ -11,8 +11,8 @@ import (
 	"github.com/go-git/go-git/v5/plumbing"
 	"github.com/go-git/go-git/v5/plumbing/object"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/stall"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 )
 
 // abbreviated matches the revisions that Argo CD treats as abbreviated commit IDs.
@@ -52,7 +52,7 @@ func (r *Repo) resolveRemote(ctx context.Context, remote, revision string) (ref,
 	if err != nil {
 		return "", "", err
 	}
-	highest, _ := appspec.HighestTag(revision, maps.Keys(ids))
+	highest, _ := fetch.HighestTag(revision, maps.Keys(ids))
 	revision = cmp.Or(highest, revision, "HEAD")
 	for _, name := range []string{revision, branchPrefix + revision, "refs/tags/" + revision, "refs/" + revision} {
 		if id := ids[name]; commit == "" {

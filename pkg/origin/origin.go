@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -42,7 +43,7 @@ type Source struct {
 // New traces the values of an app to their files. It wraps the errors of chart.Chart.Trace.
 func New(in Input) (*Report, error) {
 	r := &reader{in: in, chart: in.Chart, defaults: map[*chart.Defaults]*values.Document{}}
-	report := &Report{APIVersion: "kubectl-apl/v1", Kind: Kind, App: in.App.ID.String(), Unknown: in.Unknown, Values: []Leaf{}, reader: r}
+	report := &Report{APIVersion: finding.APIVersion, Kind: Kind, App: in.App.ID.String(), Unknown: in.Unknown, Values: []Leaf{}, reader: r}
 	if r.chart == nil {
 		var err error
 		if r.chart, err = chart.FromInterface(chart.Interface{Name: "none"}); err != nil {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/santhosh-tekuri/jsonschema/v5"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -177,7 +178,7 @@ func unknownKeys(v Violation, at, m map[string]any) []Violation {
 		one.Path = v.Path.Key(key)
 		one.Message = "unknown key: not allowed by the schema"
 		one.Next = globalHint(one.Path)
-		if near := Nearest(key, names); near != "" && one.Next == "" {
+		if near := phrase.Nearest(key, names); near != "" && one.Next == "" {
 			one.Next = fmt.Sprintf("did you mean %q?", shorten(near))
 		}
 		list = append(list, one)

@@ -4,17 +4,17 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/yamltext"
 )
 
 // checkAliases returns an error if expanding the aliases adds more than the given number of bytes.
 func checkAliases(name, text string, most int) error {
-	if !limit.MayHaveAliases(text) {
+	if !yamltext.MayHaveAliases(text) {
 		return nil
 	}
 	var size int
 	if document, _, err := firstDocument(text); err == nil {
-		size = limit.Expanded(document)
+		size = yamltext.Expanded(document)
 	} else {
 		size = len(text) * strings.Count(text, "*")
 	}

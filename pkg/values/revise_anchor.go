@@ -6,13 +6,13 @@ import (
 
 	yamlv3 "go.yaml.in/yaml/v3"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/yamltext"
 )
 
 // applyAtAnchor makes a change where its value is written, so that all aliases of that value follow. It returns nil unless each
 // value that follows is wanted that way.
 func (c change) applyAtAnchor(name string, text []byte, want map[string]any) (*Document, []byte) {
-	if !limit.MayHaveAliases(string(text)) {
+	if !yamltext.MayHaveAliases(string(text)) {
 		return nil, nil
 	}
 	doc, err := Parse(name, text)

@@ -39,11 +39,11 @@ type Excerpt func(f finding.Finding) (line string, ok bool)
 func Validate(out io.Writer, format Format, style Style, run *finding.Report, excerpt Excerpt) error {
 	switch format {
 	case SARIF:
-		return finding.SARIF(out, run)
+		return report.SARIF(out, run)
 	case JUnit:
-		return finding.JUnit(out, run)
+		return report.JUnit(out, run)
 	case GitHub:
-		return finding.GitHub(out, run)
+		return report.GitHub(out, run)
 	}
 	return show(out, format, style, run, func(view.View, *finding.Report) *report.Report {
 		return view.Validate(run, run.Fails(finding.FailOnError), excerpt)

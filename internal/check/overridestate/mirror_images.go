@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -18,7 +17,7 @@ var versioned = regexp.MustCompile(`[:@][^/:]+$`)
 func replaceImages(value any, name string, replace func(image string) string) any {
 	switch v := value.(type) {
 	case string:
-		return syncrisk.ReplaceImages(v, imageWords(v, name), replace)
+		return workload.ReplaceImages(v, imageWords(v, name), replace)
 	case []any:
 		items := make([]any, len(v))
 		previous := "" // It can be a flag, such as --image.
@@ -43,7 +42,7 @@ func replaceImages(value any, name string, replace func(image string) string) an
 
 func imageWords(text, name string) (images []string) {
 	previous := name
-	for word := range syncrisk.ImageWords(text) {
+	for word := range workload.ImageWords(text) {
 		isNamedAsImage := strings.Contains(strings.ToLower(previous), "image")
 		hasImageForm := isNamedAsImage || strings.Contains(word, "/")
 		if hasImageForm && versioned.MatchString(word) {

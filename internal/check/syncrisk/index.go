@@ -8,6 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/yamltext"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -113,7 +114,7 @@ func (s *syncing) index(side State, isNeeded func(manifest.Text) bool, withCRDs 
 			continue
 		}
 		skipsCRDs := s.Everything || (!withCRDs && onlyCurrentCRDs(text.Content)) // They can be megabytes.
-		for _, text.Content = range dryrun.Split(text.Content) {
+		for _, text.Content = range yamltext.Split(text.Content) {
 			if skipsCRDs && onlyCurrentCRDs(text.Content) {
 				skip(text, dryrun.Answer{Unchecked: IsDefinition})
 				continue

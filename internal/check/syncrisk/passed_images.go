@@ -1,13 +1,13 @@
 package syncrisk
 
 import (
-	"iter"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/distribution/reference"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -59,7 +59,7 @@ var (
 // name is the key of the whole text, or "".
 func addImagesIn(found map[string][]string, at, name, text string) {
 	previous := name
-	for word := range ImageWords(text) {
+	for word := range workload.ImageWords(text) {
 		key := strings.TrimSuffix(previous, ":")
 		if word != ":" { // JSON has one after each key.
 			previous = word
@@ -78,29 +78,7 @@ func addImagesIn(found map[string][]string, at, name, text string) {
 	}
 }
 
-// ImageWords splits a text at the characters that can stand around an image, such as quotes and the = of a flag.
-func ImageWords(text string) iter.Seq[string] {
-	return strings.FieldsFuncSeq(text, func(r rune) bool { return strings.ContainsRune(" \t\r\n\"'`=,;()[]{}\\", r) })
-}
-
 // CanHoldImages reports false for the fields of an object in which an image only describes something.
 func CanHoldImages(field values.Path) bool {
 	return !slices.ContainsFunc(field, func(step values.Step) bool { return step.Key == "metadata" || step.Key == manualKey })
-}
-
-// ReplaceImages returns a text in which a function has replaced each word that is one of the given images.
-func ReplaceImages(text string, images []string, replace func(image string) string) string {
-	if len(images) == 0 {
-		return text
-	}
-	var replaced strings.Builder
-	for word := range ImageWords(text) {
-		var before string
-		before, text, _ = strings.Cut(text, word)
-		if slices.Contains(images, word) {
-			word = replace(word)
-		}
-		replaced.WriteString(before + word)
-	}
-	return replaced.String() + text
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // Edits is one edit of one or more apps, which is checked and previewed, but not written.
@@ -131,7 +132,7 @@ type batch struct {
 
 func newEdits(request EditRequest) *Edits {
 	override := OverrideRequest{Write: request.Write, Command: request.Command}
-	return &Edits{APIVersion: "kubectl-apl/v1", Kind: "Edits", Apps: []*EditResult{}, Override: override, allowsImmutable: request.AllowImmutable}
+	return &Edits{APIVersion: finding.APIVersion, Kind: "Edits", Apps: []*EditResult{}, Override: override, allowsImmutable: request.AllowImmutable}
 }
 
 // editAll checks the edit of each app, and previews all edits together. Every command that edits values calls it. It zeroes

@@ -74,7 +74,7 @@ func ListOverrides(ctx context.Context, request ListRequest) (*OverrideList, err
 	if err != nil {
 		return nil, err
 	}
-	list := &OverrideList{APIVersion: "kubectl-apl/v1", Kind: "OverrideList", Items: []ListedOverride{}, Findings: slices.Concat(findings...)}
+	list := &OverrideList{APIVersion: finding.APIVersion, Kind: "OverrideList", Items: []ListedOverride{}, Findings: slices.Concat(findings...)}
 	list.Items = append(list.Items, slices.Concat(items...)...)
 	return list, nil
 }
@@ -157,7 +157,7 @@ func chartState(ctx context.Context, a App, loaded overridestate.App) *overrides
 func listStates(a App, overrides []overridestate.Override) (items []ListedOverride) {
 	for _, o := range overrides {
 		items = append(items, ListedOverride{
-			APIVersion: "kubectl-apl/v1", Kind: "Override", App: a.Name, State: o.State, NeedsAttention: o.NeedsAttention(), Why: o.Why, Next: o.Next,
+			APIVersion: finding.APIVersion, Kind: "Override", App: a.Name, State: o.State, NeedsAttention: o.NeedsAttention(), Why: o.Why, Next: o.Next,
 		})
 	}
 	return items

@@ -158,7 +158,7 @@ type AppValues struct {
 
 // ListValuesByApp lists the values that a request selects in each of some apps. It returns an error if no app has any.
 func ListValuesByApp(ctx context.Context, repo Repo, apps []string, request ValuesRequest) (*ValuesByApp, error) {
-	list := &ValuesByApp{APIVersion: "kubectl-apl/v1", Kind: "ValuesList"}
+	list := &ValuesByApp{APIVersion: finding.APIVersion, Kind: "ValuesList"}
 	var failures []error
 	for _, name := range apps {
 		request.App = name

@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
@@ -25,12 +26,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
-	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
-
-const apiVersion = "kubectl-apl/v1"
 
 // List has the form of a Kubernetes list, so that kubectl's printers take it.
 type List struct {
@@ -98,7 +96,7 @@ func Select(repo inventory.Repo, names []string, namespace string) ([]app.ID, er
 	}
 	if files == nil {
 		hint := "leave out -n"
-		if nearest := schema.Nearest(namespace, namespaces); nearest != "" {
+		if nearest := phrase.Nearest(namespace, namespaces); nearest != "" {
 			hint = "did you mean " + nearest + "?"
 		}
 		return nil, fmt.Errorf("no app is deployed to namespace %q; %s", namespace, hint)
@@ -113,10 +111,10 @@ func Select(repo inventory.Repo, names []string, namespace string) ([]app.ID, er
 // Read describes apps of a repo whose Files are sorted. A file that cannot be read gives a finding. The managed files
 // are not read at all.
 func Read(ctx context.Context, repo inventory.Repo, ids []app.ID) (*List, error) {
-	list := &List{APIVersion: apiVersion, Kind: "AppList", Items: make([]App, len(ids))}
+	list := &List{APIVersion: finding.APIVersion, Kind: "AppList", Items: make([]App, len(ids))}
 	detector := secret.New()
 	err := concurrent.Each(ctx, ids, func(i int, id app.ID) {
-		a := App{APIVersion: apiVersion, Kind: "App", App: id.String(), Metadata: Metadata{Name: id.Release, Namespace: id.Namespace}}
+		a := App{APIVersion: finding.APIVersion, Kind: "App", App: id.String(), Metadata: Metadata{Name: id.Release, Namespace: id.Namespace}}
 		a.Files = Files{
 			Application: existing(repo, layout.ApplicationFile(id)),
 			Managed:     existing(repo, layout.ManagedFile(id)),

@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // List has the form of a Kubernetes list, so that kubectl's printers take it.
@@ -26,7 +27,7 @@ type List struct {
 
 // NewList returns the list of some known apps.
 func NewList(items []Listed) *List {
-	return &List{APIVersion: apiVersion, Kind: "SourceList", Items: items}
+	return &List{APIVersion: finding.APIVersion, Kind: "SourceList", Items: items}
 }
 
 // HasBroken reports whether Argo CD cannot render one of some apps.
@@ -118,11 +119,9 @@ func (x *Index) ListOthers() (items []Listed) {
 	return items
 }
 
-const apiVersion = "kubectl-apl/v1"
-
 func describePair(p *graph.Pair, name string) Listed {
 	n := p.After
-	item := Listed{APIVersion: apiVersion, Kind: "Source", App: name, File: n.File, Line: n.Line, pair: p}
+	item := Listed{APIVersion: finding.APIVersion, Kind: "Source", App: name, File: n.File, Line: n.Line, pair: p}
 	if p.StandsFor != nil {
 		item.Set = p.StandsFor.Name()
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -135,7 +136,7 @@ func (r *Repo) Read(ctx context.Context, request Request) (*History, error) {
 // Report returns the history entries that can concern path, or all entries if path is empty. dir is the value of --repo to
 // put in the undo commands, or "".
 func (h *History) Report(path values.Path, dir string) *Report {
-	report := &Report{APIVersion: "kubectl-apl/v1", Kind: "AppHistory", App: h.id.String(), Path: h.masker.PathText(path), Entries: []Entry{}}
+	report := &Report{APIVersion: finding.APIVersion, Kind: "AppHistory", App: h.id.String(), Path: h.masker.PathText(path), Entries: []Entry{}}
 	for _, n := range h.nodes {
 		changes := n.changesAt(path)
 		hasEventOtherThanAdded := n.event != "" && n.event != Added // An event affects the app as a whole.

@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -37,7 +38,7 @@ func (r *Repo) Recent(ctx context.Context, workTree inventory.Repo, maxCommits i
 	if err != nil {
 		return nil, err
 	}
-	recent := &Recent{APIVersion: "kubectl-apl/v1", Kind: "RepoHistory", Entries: []RecentEntry{}}
+	recent := &Recent{APIVersion: finding.APIVersion, Kind: "RepoHistory", Entries: []RecentEntry{}}
 	known := workTree.Apps()
 	for _, c := range commits {
 		owners := c.owners(known)

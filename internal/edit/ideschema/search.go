@@ -137,7 +137,7 @@ func Search(ctx context.Context, tree *repotree.Tree, query Query) (*KeyList, er
 
 // NewKeyList returns the result of a search in no app.
 func NewKeyList(query Query) *KeyList {
-	return &KeyList{APIVersion: "kubectl-apl/v1", Kind: "KeyList", Search: query.Text, Keys: []Key{}}
+	return &KeyList{APIVersion: finding.APIVersion, Kind: "KeyList", Search: query.Text, Keys: []Key{}}
 }
 
 // Loaded is an app with its chart.

@@ -8,6 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -63,7 +64,7 @@ func ListWorkloads(ctx context.Context, repo appedit.Repo, refs []appedit.Ref) (
 	if err != nil {
 		return nil, err
 	}
-	list := &ContainerList{APIVersion: "kubectl-apl/v1", Kind: "ContainerList", Items: []ListedContainer{}}
+	list := &ContainerList{APIVersion: finding.APIVersion, Kind: "ContainerList", Items: []ListedContainer{}}
 	for i, ref := range refs {
 		if leftOut[i] != nil {
 			list.LeftOut = append(list.LeftOut, *leftOut[i])
@@ -101,7 +102,7 @@ func listContainers(ctx context.Context, r *renderedApp) (items []ListedContaine
 	hidden := r.Hider(ctx)
 	for _, t := range workloads {
 		shared := ListedContainer{
-			APIVersion: "kubectl-apl/v1", Kind: "Container", App: r.Name, Assumed: r.Argo != nil && r.Argo.IsAssumed(),
+			APIVersion: finding.APIVersion, Kind: "Container", App: r.Name, Assumed: r.Argo != nil && r.Argo.IsAssumed(),
 			Namespace: hidden.Name(t.namespace()), Workload: hidden.Name(workload.NameOf(t.Object.ID)),
 			Scale: workload.ScaleOf(t.Object, autoscalers[t.namespace()]),
 		}

@@ -63,7 +63,7 @@ func imageChanges(mirrors workload.Mirrors, object map[string]any) []treediff.Ch
 		if text == "" || !syncrisk.CanHoldImages(leaf.At) {
 			continue
 		}
-		moved := syncrisk.ReplaceImages(text, passed, mirrors.Move)
+		moved := workload.ReplaceImages(text, passed, mirrors.Move)
 		if syncrisk.IsImageField(leaf.At) && slices.Contains(own, text) {
 			moved = mirrors.Move(text)
 		}

@@ -41,7 +41,7 @@ func untaggedIn(mirrors workload.Mirrors, object map[string]any) (words []string
 		if !syncrisk.CanHoldImages(leaf.At) {
 			continue
 		}
-		for word := range syncrisk.ImageWords(text) {
+		for word := range workload.ImageWords(text) {
 			hasHost := slices.ContainsFunc(mirrors.Sources(), func(prefix string) bool { return strings.HasPrefix(word, prefix+"/") })
 			isOld := (hasHost && mirrors.Move(word) != word) || slices.Contains(mirrors.Sources(), word)
 			if isOld && !slices.Contains(images, word) {

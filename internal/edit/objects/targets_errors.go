@@ -10,7 +10,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
 // maxChoices limits the objects that an error names.
@@ -78,7 +77,7 @@ func similarObjects(name workload.Name, known []Target) (similar []string) {
 	for _, t := range known {
 		names = append(names, t.Object.ID.Name)
 	}
-	nearest := []string{schema.Nearest(name.Name, names), schema.Nearest(name.Stem(), names)}
+	nearest := []string{phrase.Nearest(name.Name, names), phrase.Nearest(name.Stem(), names)}
 	for _, t := range known {
 		switch {
 		case slices.Contains(nearest, t.Object.ID.Name):

@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -94,7 +95,7 @@ func (t Target) why(ctx context.Context, field treediff.Path) (*FieldOrigin, err
 		return nil, err
 	}
 	result := &FieldOrigin{
-		APIVersion: "kubectl-apl/v1", Kind: "FieldOrigin", ObjectName: t.objectName(), Field: t.app.shownPath(field), Template: t.template,
+		APIVersion: finding.APIVersion, Kind: "FieldOrigin", ObjectName: t.objectName(), Field: t.app.shownPath(field), Template: t.template,
 		Keys: []FieldKey{}, Hint: suggestMissingKey(masked, field),
 	}
 	if value := treediff.At(masked, field); !treediff.IsAbsent(value) {

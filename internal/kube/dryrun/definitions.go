@@ -2,10 +2,10 @@ package dryrun
 
 import (
 	"context"
-	"regexp"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/yamltext"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -56,7 +56,7 @@ func FindIn(texts []manifest.Text, group, kind string) []*Definition {
 		if !MayDefine(text.Content, group, kind) {
 			continue
 		}
-		for _, document := range Split(text.Content) {
+		for _, document := range yamltext.Split(text.Content) {
 			if seen[document] || !MayDefine(document, group, kind) {
 				continue
 			}
@@ -73,22 +73,6 @@ func FindIn(texts []manifest.Text, group, kind string) []*Definition {
 // Defines reports whether an object is the CRD of a kind.
 func Defines(object map[string]any, group, kind string) bool {
 	return object["kind"] == DefinitionKind && kubefields.NestedString(object, "spec", "group") == group && kubefields.NestedString(object, "spec", "names", "kind") == kind
-}
-
-var separator = regexp.MustCompile(`^---[ \t]*(#.*)?\r?\n?$`)
-
-// Split returns the documents of a text. It goes by lines, because a regular expression takes long to search megabytes.
-func Split(text string) []string {
-	var parts []string
-	var start, end int
-	for line := range strings.Lines(text) {
-		if strings.HasPrefix(line, "---") && separator.MatchString(line) {
-			parts = append(parts, text[start:end])
-			start = end + len(line)
-		}
-		end += len(line)
-	}
-	return append(parts, text[start:])
 }
 
 // MayDefine reports whether a text, which may be a template, has the words of a CRD for the kind.

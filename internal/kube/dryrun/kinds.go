@@ -4,6 +4,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/yamltext"
 )
 
 // Kinds holds the kinds for which MayDefine can report true on some texts, sorted, by their API group. The zero value is empty.
@@ -11,7 +13,7 @@ type Kinds map[string][]string
 
 // Add records the kinds of a text that has the word CustomResourceDefinition.
 func (k *Kinds) Add(text string) {
-	for _, document := range Split(text) {
+	for _, document := range yamltext.Split(text) {
 		k.addDocument(document)
 	}
 }

@@ -10,7 +10,7 @@ import (
 
 	"github.com/gobwas/glob"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/yamltext"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -95,7 +95,7 @@ func find(text []byte) (found []Filter) {
 			}
 		}
 	}
-	for _, document := range dryrun.Split(string(text)) {
+	for _, document := range yamltext.Split(string(text)) {
 		tree, _ := values.DecodeObject("", []byte(document)) // A template has no settings that can be read.
 		search(tree)
 	}

@@ -9,8 +9,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/yamltext"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -28,7 +28,7 @@ type use struct {
 
 // Revise is like values.Revise. It also changes the values that share an anchor with a changed one, and returns their paths.
 func Revise(name string, text []byte, want map[string]any) (revised []byte, followers []values.Path, err error) {
-	if !limit.MayHaveAliases(string(text)) {
+	if !yamltext.MayHaveAliases(string(text)) {
 		revised, err = values.Revise(name, text, want)
 		return revised, nil, err
 	}

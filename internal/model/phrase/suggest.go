@@ -5,13 +5,12 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
 // Suggest returns the end of an error message, which proposes the known word that is nearest in spelling. It returns ""
 // if none is similar.
 func Suggest(typed string, known []string) string {
-	if nearest := schema.Nearest(typed, known); nearest != typed {
+	if nearest := Nearest(typed, known); nearest != typed {
 		return question(nearest)
 	}
 	return ""
@@ -29,7 +28,7 @@ func SuggestApp(typed string, known []app.ID) string {
 	}
 	slices.Sort(all)
 	slices.Sort(related)
-	if nearest := schema.Nearest(typed, all); nearest != "" { // move the best match to the front, so it is always shown
+	if nearest := Nearest(typed, all); nearest != "" { // move the best match to the front, so it is always shown
 		related = slices.Insert(slices.DeleteFunc(related, func(name string) bool { return name == nearest }), 0, nearest)
 	}
 	related = slices.Compact(related)

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -139,7 +138,8 @@ func AsInFile[T any](value T) T {
 	return deepcopy.Converted(value, func(scalar any) any {
 		switch scalar.(type) {
 		case float64, int64, int:
-			return json.Number(phrase.JSON(scalar))
+			digits, _ := json.Marshal(scalar) // Only NaN and infinity fail, and no values file has them.
+			return json.Number(digits)
 		}
 		return scalar
 	})

@@ -10,7 +10,7 @@ import (
 	"text/template"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/yamltext"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
@@ -70,7 +70,7 @@ func (in *Input) ObjectsWithoutChartCRDs(ctx context.Context) ([]manifest.Text, 
 		return nil, false
 	}
 	withoutCRDs := func(output []byte) []byte {
-		return []byte(strings.Join(slices.DeleteFunc(dryrun.Split(string(output)), syncrisk.OnlyCRDs), "\n---\n"))
+		return []byte(strings.Join(slices.DeleteFunc(yamltext.Split(string(output)), syncrisk.OnlyCRDs), "\n---\n"))
 	}
 	side, err := random.Pinned(ctx, func(ctx context.Context, functions template.FuncMap) ([]manifest.Text, error) {
 		return in.renderApplied(ctx, render.Options{Engine: helmengine.Options{Functions: functions}, Rewrite: withoutCRDs})

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/yamltext"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -61,7 +62,7 @@ func oneObjectEach(documents []Document) (split []Document) {
 			split = append(split, d)
 			continue
 		}
-		for _, text := range dryrun.Split(d.Text) {
+		for _, text := range yamltext.Split(d.Text) {
 			if !strings.Contains(text, dryrun.DefinitionKind) {
 				continue // It has only comments.
 			}

@@ -7,10 +7,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
-
-const apiVersion = "kubectl-apl/v1"
 
 // ImageList has the form of a Kubernetes list, so that kubectl's printers take it.
 type ImageList struct {
@@ -33,7 +32,7 @@ type Image struct {
 
 // ListImages returns the images of all apps.
 func ListImages(apps []App) *ImageList {
-	list := &ImageList{APIVersion: apiVersion, Kind: "ImageList", Items: []Image{}}
+	list := &ImageList{APIVersion: finding.APIVersion, Kind: "ImageList", Items: []Image{}}
 	for _, a := range apps {
 		for _, image := range a.Images {
 			image.App = a.Name
@@ -60,7 +59,7 @@ func imagesOf(c *rendered.Comparison, m *secrets.Masker) (images []Image) {
 		}
 	}
 	for _, image := range slices.Sorted(maps.Keys(users)) {
-		images = append(images, Image{APIVersion: apiVersion, Kind: "Image", Image: image, Objects: users[image], PassedOn: !isRun[image]})
+		images = append(images, Image{APIVersion: finding.APIVersion, Kind: "Image", Image: image, Objects: users[image], PassedOn: !isRun[image]})
 	}
 	return images
 }

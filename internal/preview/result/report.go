@@ -10,7 +10,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
-	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
@@ -38,7 +37,7 @@ type Report struct {
 
 // NewReport returns a report without apps.
 func NewReport() *Report {
-	return &Report{APIVersion: compare.APIVersion, Kind: "ChangeReport", Apps: []App{}}
+	return &Report{APIVersion: finding.APIVersion, Kind: "ChangeReport", Apps: []App{}}
 }
 
 // Unknown returns the report of a change to one app that could not be previewed.

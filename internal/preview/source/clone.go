@@ -16,7 +16,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 )
 
 var commitID = regexp.MustCompile(`^[0-9a-fA-F]{7,64}$`)
@@ -159,7 +159,7 @@ func (c *clone) resolve(revision string) (ref string, isBranch bool) {
 	if commitID.MatchString(revision) {
 		return revision, false
 	}
-	highest, isRange := appspec.HighestTag(revision, maps.Keys(refs))
+	highest, isRange := fetch.HighestTag(revision, maps.Keys(refs))
 	if highest != "" {
 		return "refs/tags/" + highest, false
 	}

@@ -4,8 +4,8 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/plainyaml"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/yamltext"
 )
 
 // maxKeptYAML limits the bytes of the texts whose maps are kept. A map takes some ten times the size of its text.
@@ -44,7 +44,7 @@ func (m *yamlMaps) find(text string) map[string]any {
 func (m *yamlMaps) keep(text string, decoded map[string]any) {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
-	if m.size+len(text) > maxKeptYAML || limit.MayHaveAliases(text) {
+	if m.size+len(text) > maxKeptYAML || yamltext.MayHaveAliases(text) {
 		return
 	}
 	if m.maps == nil {

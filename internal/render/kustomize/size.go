@@ -6,6 +6,7 @@ import (
 	kyaml "sigs.k8s.io/kustomize/kyaml/yaml"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/yamltext"
 )
 
 const (
@@ -32,7 +33,7 @@ func checkText(text []byte) error {
 func parsedSize(text string) int {
 	entries, _ := limit.Entries(text)
 	size := len(text) + 2*entries*nodeSize
-	if size > maxParsed || !limit.MayHaveAliases(text) {
+	if size > maxParsed || !yamltext.MayHaveAliases(text) {
 		return size
 	}
 	expanded := 0

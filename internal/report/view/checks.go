@@ -28,7 +28,7 @@ func Validate(run *finding.Report, failed bool, excerpt func(finding.Finding) (s
 	}
 	return &report.Report{
 		Verdict: word + run.Summary.String() + ".", Failed: failed, Groups: report.NonEmpty(problems, notes),
-		Doubtful: len(problems.Findings) > 0, Excerpt: excerpt, RuleURL: finding.RuleURL,
+		Doubtful: len(problems.Findings) > 0, Excerpt: excerpt, RuleURL: report.RuleURL,
 	}
 }
 

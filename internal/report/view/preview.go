@@ -29,7 +29,7 @@ func (v View) Preview(p *result.Report) *report.Report {
 	}
 	errs, rest := splitErrors(slices.DeleteFunc(findings, isManualSync))
 	risks := v.risks(p.Apps)
-	r := &report.Report{Verdict: verdict, Outcome: risks.summary, Failed: len(errs) > 0 || risks.isSevere, RuleURL: finding.RuleURL}
+	r := &report.Report{Verdict: verdict, Outcome: risks.summary, Failed: len(errs) > 0 || risks.isSevere, RuleURL: report.RuleURL}
 	r.Doubtful = slices.ContainsFunc(p.Apps, needsLook) || slices.ContainsFunc(rest, mayFail)
 	r.Neutral = p.Incomplete()
 	behindWarning := Behind(p) // set if the preview shows more than a merge would do

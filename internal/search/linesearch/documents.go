@@ -100,7 +100,7 @@ func isVariableFile(file string) bool {
 }
 
 func (s state) documentsIn(blank document, text string, words []string) (found []*document) {
-	for number, part := range dryrun.Split(text) {
+	for number, part := range yamltext.Split(text) {
 		d := blank
 		d.number = number
 		blank.linesAbove += strings.Count(part, "\n") + 1
@@ -204,7 +204,7 @@ func (p place) writeOwn(text []byte) ([]byte, error) {
 
 // revise makes an edit in this document of a text. The function gets the document's values.
 func (d *document) revise(text []byte, editFor func(map[string]any) (valuesedit.ItemEdit, error)) ([]byte, error) {
-	parts, start := dryrun.Split(string(text)), 0
+	parts, start := yamltext.Split(string(text)), 0
 	for _, part := range parts[:d.number] {
 		start += len(part)
 		start += bytes.IndexByte(text[start:], '\n') + 1 // the separator

@@ -10,7 +10,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
 // minPart is the length from which a part of a name says enough to suggest an app.
@@ -48,7 +47,7 @@ func Similar(name string, known []app.ID) string {
 		}
 	}
 	if len(similar) == 0 {
-		similar = Matches(schema.Nearest(release, shortNames), known)
+		similar = Matches(phrase.Nearest(release, shortNames), known)
 	}
 	if len(similar) == 0 {
 		return ""

@@ -7,13 +7,13 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
-	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
 // UnknownApps warns about entries for apps that are neither in the registry nor among the extra IDs. If the registry is
@@ -51,7 +51,7 @@ func UnknownApps(c *config.Config, registry *release.Registry, others ...app.ID)
 
 // nearMiss reports whether two apps differ by a typo in either the namespace or the release.
 func nearMiss(a, b app.ID) bool {
-	near := func(x, y string) bool { return schema.Nearest(x, []string{y}) != "" }
+	near := func(x, y string) bool { return phrase.Nearest(x, []string{y}) != "" }
 	return a.Namespace == b.Namespace && near(a.Release, b.Release) || a.Release == b.Release && near(a.Namespace, b.Namespace)
 }
 

@@ -1,4 +1,4 @@
-package finding_test
+package report_test
 
 import (
 	"fmt"
@@ -7,6 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -83,7 +84,7 @@ func checkGitHub(t testing.TB, r *finding.Report, text string) {
 }
 
 func TestGitHub(t *testing.T) {
-	golden(t, written(t, finding.GitHub, sample()),
+	golden(t, written(t, report.GitHub, sample()),
 		"::error title=the repo%3A left-out::what is not known is an error",
 		"::error file="+file+",line=3,col=7,title=gitea/gitea%3A values-schema::replicas[0]: this is a text; the schema wants a number%0ANext: write a number",
 		"::error file="+file+",line=4,title=gitea/gitea%3A values-schema::replicas[0]: 50%25 is too much",
@@ -101,7 +102,7 @@ func TestGitHubMany(t *testing.T) {
 		}
 	}
 	r := finding.NewReport(finding.Run{}, list)
-	text := written(t, finding.GitHub, r)
+	text := written(t, report.GitHub, r)
 	checkGitHub(t, r, text)
 	var got []string
 	for line := range strings.Lines(text) {

@@ -1,4 +1,4 @@
-package finding_test
+package report_test
 
 import (
 	"net/url"
@@ -7,6 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -92,12 +93,12 @@ func sarifOf(t *testing.T, f finding.Finding) string {
 	t.Helper()
 	run := sample().Run
 	run.Rules = run.Rules[:1]
-	return written(t, finding.SARIF, finding.NewReport(run, []finding.Finding{f}))
+	return written(t, report.SARIF, finding.NewReport(run, []finding.Finding{f}))
 }
 
 func TestSARIFParts(t *testing.T) {
 	var log sarif
-	text := written(t, finding.SARIF, sample())
+	text := written(t, report.SARIF, sample())
 	decode(t, text, &log)
 	checkSARIF(t, sample(), text)
 	var got []string

@@ -1,6 +1,19 @@
-package finding
+package report
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/model/rules"
+)
+
+// RuleURL returns the address of the page that explains the rule with the given id.
+func RuleURL(id string) string {
+	page, known := rules.PageOf(id)
+	if !known {
+		page = escapeURI(id) + ".md"
+	}
+	return rules.Repository + "/blob/main/docs/rules/" + page
+}
 
 // escapeURI percent-encodes a path for a URI (RFC 3986), keeping slashes and unreserved characters. It encodes colons,
 // because the text before a colon in a relative reference would be read as a scheme.

@@ -1,4 +1,4 @@
-package finding
+package report
 
 import (
 	"encoding/xml"
@@ -6,6 +6,8 @@ import (
 	"io"
 	"strconv"
 	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // noApp names the suite for files that belong to no app.
@@ -15,7 +17,7 @@ const noApp = "files of no app"
 // systems also read. Each app is a suite and each checked Unit a test case. Findings that fail the run become one
 // failure per case, because Jenkins and GitLab show only a case's first failure. Other findings go to the case's
 // output.
-func JUnit(out io.Writer, r *Report) error {
+func JUnit(out io.Writer, r *finding.Report) error {
 	text, err := xml.MarshalIndent(newJUnit(r), "", "  ")
 	if err != nil {
 		return fmt.Errorf("write JUnit: %w", err)
@@ -56,11 +58,11 @@ type junitFailure struct {
 	Text    string `xml:",chardata"`
 }
 
-func newJUnit(r *Report) junitSuites {
+func newJUnit(r *finding.Report) junitSuites {
 	all := junitSuites{Name: toolName + " validate"}
 	suites := map[string]int{}
 	for _, c := range groupByUnit(r) {
-		name := OneLine(c.unit.App)
+		name := finding.OneLine(c.unit.App)
 		if c.unit.App == "" {
 			name = noApp
 		}
@@ -81,35 +83,35 @@ func newJUnit(r *Report) junitSuites {
 	return all
 }
 
-func newJUnitCase(c unitFindings, class string, on FailOn) junitCase {
-	test := junitCase{Name: OneLine(c.unit.name()), Class: class}
-	var failed, other []Finding
+func newJUnitCase(c unitFindings, class string, on finding.FailOn) junitCase {
+	test := junitCase{Name: finding.OneLine(unitName(c.unit)), Class: class}
+	var failed, other []finding.Finding
 	for _, f := range c.findings {
-		if on.fails(f) {
+		if on.Fails(f) {
 			failed = append(failed, f)
 		} else {
 			other = append(other, f)
 		}
 	}
 	if len(failed) > 0 {
-		first := OneLine(failed[0].Message)
+		first := finding.OneLine(failed[0].Message)
 		if more := len(failed) - 1; more > 0 {
 			first += " (and " + strconv.Itoa(more) + " more)"
 		}
-		test.Failure = &junitFailure{Type: OneLine(failed[0].Rule), Message: first, Text: junitText(failed)}
+		test.Failure = &junitFailure{Type: finding.OneLine(failed[0].Rule), Message: first, Text: junitText(failed)}
 	}
 	test.Output = junitText(other)
 	return test
 }
 
-func junitText(list []Finding) string {
+func junitText(list []finding.Finding) string {
 	var texts []string
 	for _, f := range list {
-		text := string(f.level()) + ": " + f.text() + "\nRule: " + f.Rule
+		text := string(levelOf(f)) + ": " + findingText(f) + "\nRule: " + f.Rule
 		if place := f.Place(); place != "" {
 			text = place + ": " + text
 		}
-		texts = append(texts, Visible(text))
+		texts = append(texts, finding.Visible(text))
 	}
 	return strings.Join(texts, "\n\n")
 }

@@ -1,4 +1,4 @@
-package finding
+package report
 
 import (
 	"fmt"
@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // maxAnnotations is the number of annotations per severity that GitHub shows for a step.
@@ -18,14 +19,14 @@ const maxTitle = 200
 // GitHub writes a report as GitHub Actions workflow commands, which annotate the files of a pull request. It writes
 // errors, then warnings, up to the number that GitHub shows. It omits infos, because they need no action and a custom
 // file can have one on every line. The last line is a plain summary of all findings.
-func GitHub(out io.Writer, r *Report) error {
+func GitHub(out io.Writer, r *finding.Report) error {
 	var b strings.Builder
 	left := 0
-	for _, severity := range []Severity{Error, Warning} {
+	for _, severity := range []finding.Severity{finding.Error, finding.Warning} {
 		shown := 0
 		for _, f := range r.Findings {
 			switch {
-			case f.level() != severity:
+			case levelOf(f) != severity:
 			case shown == maxAnnotations:
 				left++
 			default:
@@ -46,11 +47,11 @@ func GitHub(out io.Writer, r *Report) error {
 }
 
 // githubCommand formats a finding as ::error file=f,line=1,col=2,title=t::message.
-func githubCommand(f Finding) string {
+func githubCommand(f finding.Finding) string {
 	var properties []string
 	add := func(name, value string) { properties = append(properties, name+"="+githubProperty(value)) }
 	if f.File != "" {
-		add("file", Visible(f.File))
+		add("file", finding.Visible(f.File))
 		if f.Line > 0 {
 			add("line", strconv.Itoa(f.Line))
 			if f.Column > 0 {
@@ -58,8 +59,8 @@ func githubCommand(f Finding) string {
 			}
 		}
 	}
-	add("title", phrase.Cut(OneLine(f.subject()+": "+f.Rule), maxTitle))
-	return "::" + string(f.level()) + " " + strings.Join(properties, ",") + "::" + githubData(f.text()) + "\n"
+	add("title", phrase.Cut(finding.OneLine(subjectOf(f)+": "+f.Rule), maxTitle))
+	return "::" + string(levelOf(f)) + " " + strings.Join(properties, ",") + "::" + githubData(findingText(f)) + "\n"
 }
 
 // githubData escapes a message as GitHub's own toolkit does.

@@ -1,4 +1,4 @@
-package finding
+package report
 
 // These types cover the subset of SARIF 2.1.0 that we write. SARIF libraries emit empty lists and default ranks, which
 // do not mean the same as omitted fields.

@@ -1,4 +1,4 @@
-package finding
+package report
 
 import (
 	"cmp"
@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	ruletexts "github.com/kubectl-apl/kubectl-apl/internal/model/rules"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // toolName is the name that GitHub shows with each alert.
@@ -28,7 +29,7 @@ const fallbackFile = "env"
 const fingerprint = "ruleAppFilePath/v1"
 
 // SARIF writes a report in the Static Analysis Results Interchange Format 2.1.0, which GitHub code scanning reads.
-func SARIF(out io.Writer, r *Report) error {
+func SARIF(out io.Writer, r *finding.Report) error {
 	encoder := json.NewEncoder(out)
 	encoder.SetEscapeHTML(false)
 	encoder.SetIndent("", "  ")
@@ -38,23 +39,23 @@ func SARIF(out io.Writer, r *Report) error {
 	return nil
 }
 
-func newSARIF(r *Report) sarifLog {
+func newSARIF(r *finding.Report) sarifLog {
 	rules, index := sarifRules(r)
 	results := make([]sarifResult, 0, len(r.Findings))
 	seen := map[string]int{}
 	for _, f := range r.Findings {
 		result := sarifResult{
-			RuleID: Visible(f.Rule), RuleIndex: index[f.Rule], Level: sarifLevel(f.level()),
-			Message:   sarifText{Text: noLinks(f.text())},
+			RuleID: finding.Visible(f.Rule), RuleIndex: index[f.Rule], Level: sarifLevel(levelOf(f)),
+			Message:   sarifText{Text: noLinks(findingText(f))},
 			Locations: []sarifLocation{sarifPlace(f)},
 		}
-		hash := f.fingerprint()
+		hash := fingerprintOf(f)
 		seen[hash]++
 		result.PartialFingerprints = map[string]string{fingerprint: fmt.Sprintf("%s:%d", hash, seen[hash])}
 		results = append(results, result)
 	}
 	return sarifLog{Schema: sarifSchema, Version: "2.1.0", Runs: []sarifRun{{
-		Tool:               sarifTool{Driver: sarifDriver{Name: toolName, Version: Visible(r.Run.Version), InformationURI: ruletexts.Repository, Rules: rules}},
+		Tool:               sarifTool{Driver: sarifDriver{Name: toolName, Version: finding.Visible(r.Run.Version), InformationURI: ruletexts.Repository, Rules: rules}},
 		OriginalURIBaseIDs: map[string]sarifBase{root: {Description: sarifText{Text: "The root of the values repo."}}},
 		ColumnKind:         "unicodeCodePoints",
 		Results:            results,
@@ -62,19 +63,19 @@ func newSARIF(r *Report) sarifLog {
 }
 
 // sarifRules returns the rules that ran, plus any other rules that findings refer to. The map gives each rule's index.
-func sarifRules(r *Report) (list []sarifRule, index map[string]int) {
+func sarifRules(r *finding.Report) (list []sarifRule, index map[string]int) {
 	list, index = []sarifRule{}, map[string]int{}
-	add := func(rule Rule) {
+	add := func(rule finding.Rule) {
 		if _, ok := index[rule.ID]; ok {
 			return
 		}
 		index[rule.ID] = len(list)
-		summary := sarifText{Text: Visible(cmp.Or(rule.Summary, rule.ID, "unnamed rule"))}
+		summary := sarifText{Text: finding.Visible(cmp.Or(rule.Summary, rule.ID, "unnamed rule"))}
 		list = append(list, sarifRule{
-			ID: Visible(rule.ID), ShortDescription: summary, FullDescription: summary, HelpURI: rule.URL(),
+			ID: finding.Visible(rule.ID), ShortDescription: summary, FullDescription: summary, HelpURI: RuleURL(rule.ID),
 			Help: sarifText{
-				Text:     "What it means and what to do: " + rule.URL(),
-				Markdown: "[What it means and what to do](" + rule.URL() + ")",
+				Text:     "What it means and what to do: " + RuleURL(rule.ID),
+				Markdown: "[What it means and what to do](" + RuleURL(rule.ID) + ")",
 			},
 			DefaultConfiguration: sarifConfiguration{Level: sarifLevel(rule.Severity)},
 		})
@@ -83,22 +84,22 @@ func sarifRules(r *Report) (list []sarifRule, index map[string]int) {
 		add(rule)
 	}
 	for _, f := range r.Findings {
-		add(Rule{ID: f.Rule, Severity: f.Severity})
+		add(finding.Rule{ID: f.Rule, Severity: f.Severity})
 	}
 	return list, index
 }
 
-func sarifLevel(s Severity) string {
+func sarifLevel(s finding.Severity) string {
 	switch s {
-	case Info:
+	case finding.Info:
 		return "note"
-	case Warning:
+	case finding.Warning:
 		return "warning"
 	}
 	return "error"
 }
 
-func sarifPlace(f Finding) sarifLocation {
+func sarifPlace(f finding.Finding) sarifLocation {
 	file := sarifArtifact{URI: escapeURI(cmp.Or(f.File, fallbackFile)), URIBaseID: root}
 	if strings.HasPrefix(f.File, "/") {
 		file.URIBaseID = "" // an input outside the repo
@@ -109,10 +110,10 @@ func sarifPlace(f Finding) sarifLocation {
 	}
 	switch {
 	case f.Path != "":
-		name := Visible(f.Path)
-		place.LogicalLocations = []sarifLogical{{Name: name, FullyQualifiedName: strings.TrimSpace(Visible(f.App) + " " + name), Kind: "property"}}
+		name := finding.Visible(f.Path)
+		place.LogicalLocations = []sarifLogical{{Name: name, FullyQualifiedName: strings.TrimSpace(finding.Visible(f.App) + " " + name), Kind: "property"}}
 	case f.App != "":
-		name := Visible(f.App)
+		name := finding.Visible(f.App)
 		place.LogicalLocations = []sarifLogical{{Name: name, FullyQualifiedName: name, Kind: "module"}}
 	}
 	return place
@@ -122,7 +123,7 @@ func sarifPlace(f Finding) sarifLocation {
 func noLinks(text string) string { return strings.ReplaceAll(text, "](", `\](`) }
 
 // fingerprint identifies a finding across runs. It ignores the line and the message, which often change.
-func (f Finding) fingerprint() string {
+func fingerprintOf(f finding.Finding) string {
 	sum := sha256.Sum256(fmt.Appendf(nil, "%q", []string{f.Rule, f.App, f.File, f.Path})) // quoting keeps the fields apart
 	return hex.EncodeToString(sum[:16])
 }

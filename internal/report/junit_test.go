@@ -1,4 +1,4 @@
-package finding_test
+package report_test
 
 import (
 	"encoding/xml"
@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -119,7 +120,7 @@ func counted(t testing.TB, e element, tests, failures int) {
 }
 
 func TestJUnit(t *testing.T) {
-	golden(t, written(t, finding.JUnit, sample()),
+	golden(t, written(t, report.JUnit, sample()),
 		`<?xml version="1.0" encoding="UTF-8"?>`,
 		`<testsuites name="kubectl-apl validate" tests="6" failures="2" errors="0">`,
 		`  <testsuite name="files of no app" tests="3" failures="1" errors="0">`,
@@ -153,7 +154,7 @@ func TestJUnitFailOn(t *testing.T) {
 	for on, want := range map[finding.FailOn]int{finding.FailOnError: 2, finding.FailOnWarning: 3, finding.FailOnNever: 0} {
 		r := sample()
 		r.Run.FailOn = on
-		text := written(t, finding.JUnit, r)
+		text := written(t, report.JUnit, r)
 		checkJUnit(t, r, text)
 		if got := strings.Count(text, "<failure"); got != want {
 			t.Errorf("%s: got %d failures, want %d\n%s", on, got, want, text)
@@ -165,7 +166,7 @@ func TestJUnitFailOn(t *testing.T) {
 func TestJUnitUnits(t *testing.T) {
 	run := finding.Run{Checked: []finding.Unit{{App: "a/a", File: "one"}, {App: "a/a", File: "both"}, {App: "b/b", File: "both"}}}
 	r := finding.NewReport(run, []finding.Finding{{Rule: "r", File: "one", Message: "m"}, {Rule: "r", File: "both", Message: "m"}})
-	text := written(t, finding.JUnit, r)
+	text := written(t, report.JUnit, r)
 	checkJUnit(t, r, text)
 	for _, want := range []string{
 		"<testcase name=\"one\" classname=\"a/a\">\n      <failure",
@@ -179,7 +180,7 @@ func TestJUnitUnits(t *testing.T) {
 
 // TestJUnitEmpty holds that a run that had nothing to check is one test that passed: Jenkins fails on a report without tests.
 func TestJUnitEmpty(t *testing.T) {
-	golden(t, written(t, finding.JUnit, finding.NewReport(finding.Run{}, nil)),
+	golden(t, written(t, report.JUnit, finding.NewReport(finding.Run{}, nil)),
 		`<?xml version="1.0" encoding="UTF-8"?>`,
 		`<testsuites name="kubectl-apl validate" tests="1" failures="0" errors="0">`,
 		`  <testsuite name="files of no app" tests="1" failures="0" errors="0">`,
