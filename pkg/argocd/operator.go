@@ -102,5 +102,5 @@ func (a *Application) HasOwnChart() bool {
 	if !hasValues || err != nil {
 		return false
 	}
-	return SameRepo(source.RepoURL, repoURL) && SameRevision(source.TargetRevision, revision)
+	return SameRepo(source.RepoURL, repoURL) && appspec.SameRevision(source.TargetRevision, revision)
 }

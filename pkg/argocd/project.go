@@ -1,10 +1,6 @@
 package argocd
 
-import (
-	"strings"
-
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
-)
+import "strings"
 
 // Project holds the source and sync restrictions of an AppProject.
 type Project struct {
@@ -40,6 +36,3 @@ func NormalURL(url string) string { return normalURL(url) }
 
 // SameRepo reports whether Argo CD treats two URLs as the same repo.
 func SameRepo(a, b string) bool { return sameRepo(a, b) }
-
-// SameRevision reports whether two revision names are equivalent: "" equals HEAD, and refs/heads/x equals x.
-func SameRevision(a, b string) bool { return appspec.SameRevision(a, b) }
