@@ -57,7 +57,7 @@ linters:
             - *all
             - "!$test"
             - "!**/internal/valuesrepo/helmfileinput/*.go"
-            - "!**/internal/lib/plainyaml/*.go"
+            - "!**/pkg/yamltext/*.go"
             - "!**/pkg/config/*.go"
             - "!**/pkg/secret/*.go"
             - "!**/pkg/values/*.go"
@@ -67,7 +67,7 @@ linters:
             - "!**/internal/render/helmengine/functions.go"
             - "!**/internal/lib/limit/yaml.go"
             - "!**/internal/model/anchors/anchors.go"
-            - "!**/internal/lib/treediff/structure.go"
+            - "!**/pkg/treediff/structure.go"
             - "!**/pkg/manifest/split.go"
           deny:
             - {pkg: go.yaml.in/yaml, desc: *confined}

@@ -10,11 +10,11 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/environments"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 type repoChanges struct {
@@ -43,7 +43,7 @@ func (o *chartOptions) splitByRepo(ctx context.Context, plan *environments.Plan)
 		}
 		part := parts[i]
 		now, _, err := part.repo.ReadFile(name)
-		if err != nil || !charset.SameText(now, c.Before) && !charset.SameText(now, c.After) {
+		if err != nil || !yamltext.SameText(now, c.Before) && !yamltext.SameText(now, c.After) {
 			return nil, cmp.Or(err, fmt.Errorf("%s has just changed, and nothing was written; try again", c.File))
 		}
 		part.files, part.changes = append(part.files, c.File), append(part.changes, gitrepo.Change{Path: name, Data: c.After})

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"path/filepath"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/environments"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // resume lets a plan commit the files that a killed run has already written. Such files differ from HEAD only by the
@@ -26,7 +26,7 @@ func (o *chartOptions) resume(fleet *environments.Fleet, makePlan chartPlanner) 
 	}
 	written := map[string][]byte{}
 	for _, c := range plan.Changes {
-		if charset.SameText(c.After, texts[c.File]) {
+		if yamltext.SameText(c.After, texts[c.File]) {
 			written[c.File] = c.Before
 		}
 	}
@@ -50,7 +50,7 @@ func (o *chartOptions) uncommitted(files []string) (heads, texts map[string][]by
 			root = filepath.Join(file, up)
 		}
 		head, tracked, _ := repo.HeadFile(filepath.ToSlash(name)) // an error counts as untracked
-		if text, found, _ := repo.ReadFile(filepath.ToSlash(name)); tracked && found && !charset.SameText(head, text) {
+		if text, found, _ := repo.ReadFile(filepath.ToSlash(name)); tracked && found && !yamltext.SameText(head, text) {
 			heads[file], texts[file] = head, text
 		}
 	}

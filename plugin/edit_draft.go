@@ -8,8 +8,8 @@ import (
 
 	"k8s.io/kubectl/pkg/cmd/util/editor"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // headerMark begins the lines that a draft has above its text. The user's own comments begin with a plain #.
@@ -40,7 +40,7 @@ func (d *draft) open(problem string) error {
 	if err != nil {
 		return fmt.Errorf("read the edited text: %w", err)
 	}
-	d.text = charset.LF(render.AsUTF8(saved))
+	d.text = yamltext.LF(render.AsUTF8(saved))
 	for bytes.HasPrefix(d.text, []byte(headerMark)) {
 		_, d.text, _ = bytes.Cut(d.text, []byte("\n"))
 	}

@@ -14,7 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
@@ -22,6 +21,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/collect"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/submission"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
@@ -149,8 +149,8 @@ func (o *submitOptions) readValues(name string, r io.Reader) error {
 		return fmt.Errorf("-f %s: larger than the %d KiB that a ConfigMap holds", name, maxSubmission>>10)
 	case strings.TrimSpace(string(data)) == "":
 		return fmt.Errorf("-f %s: it is empty; to remove all custom values, submit a file with only a comment", name)
-	case charset.IsUTF16(data):
-		return fmt.Errorf("-f %s: %s", name, charset.UTF16Message)
+	case yamltext.IsUTF16(data):
+		return fmt.Errorf("-f %s: %s", name, yamltext.UTF16Message)
 	case !utf8.Valid(data):
 		return fmt.Errorf("-f %s: not valid UTF-8; save it as UTF-8", name)
 	case strings.Contains(string(data), "\u0085"): // a server-side apply reads it as a line break, and folds it

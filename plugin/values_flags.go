@@ -12,13 +12,13 @@ import (
 	"unicode/utf8"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/jsonnum"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // maxSetDepth is how many dots Helm allows in the path of --set.
@@ -98,7 +98,7 @@ func (o *valuesOptions) parseSetFile(ctx context.Context, argument string, reque
 		reader = opened
 	}
 	data, err := io.ReadAll(io.LimitReader(interruptible{ctx, reader}, maxSetFile+1))
-	text := charset.LF(render.AsUTF8(data))
+	text := yamltext.LF(render.AsUTF8(data))
 	switch {
 	case err != nil:
 		return fmt.Errorf("--set-file %s: cannot read %s: %w", name, file, repotree.WithoutPath(err))

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
@@ -14,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 const ruleHelmSetting = "helm-setting"
@@ -71,11 +71,11 @@ func (m *migration) helmChange(ctx context.Context, plan *migrate.Plan, found he
 		return gitrepo.Change{}, errors.New("its committed text cannot be read")
 	}
 	edited, err := withHelm4(committed)
-	isWritten := charset.SameText(inWorkTree, edited)
+	isWritten := yamltext.SameText(inWorkTree, edited)
 	switch {
 	case err != nil:
 		return gitrepo.Change{}, err
-	case !isWritten && !charset.SameText(inWorkTree, committed):
+	case !isWritten && !yamltext.SameText(inWorkTree, committed):
 		return gitrepo.Change{}, errors.New("it has uncommitted changes")
 	case !found.Is4() || !m.helm.Is4():
 		return gitrepo.Change{}, errors.New("this run uses another Helm than Argo CD")

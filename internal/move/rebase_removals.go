@@ -13,7 +13,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/stall"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -22,6 +21,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // ErrRebased is wrapped if a push was rejected, and the branch has been put on top of the remote's commits since. What the
@@ -175,8 +175,8 @@ func resolveManaged(ctx context.Context, aside gitcmd.Git, file string) error {
 
 // computesSame reports whether two managed files have the same inputs and values, apart from the keys that they leave out.
 func computesSame(a, b []byte) bool {
-	_, inputsOfA, _ := valuefile.ReadManaged(charset.LF(a))
-	_, inputsOfB, _ := valuefile.ReadManaged(charset.LF(b))
+	_, inputsOfA, _ := valuefile.ReadManaged(yamltext.LF(a))
+	_, inputsOfB, _ := valuefile.ReadManaged(yamltext.LF(b))
 	first, errFirst := values.Parse("", a)
 	second, errSecond := values.Parse("", b)
 	if errFirst != nil || errSecond != nil {

@@ -7,13 +7,13 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // maxEnvApps limits the files that are read below env/apps. A platform has about fifty.
@@ -130,7 +130,7 @@ func checkCommitted(ctx context.Context, repo *gitrepo.Repo, files []settings.Fi
 		if err != nil {
 			return fmt.Errorf("read %s in HEAD: %w", path, err)
 		}
-		if !found || !charset.SameText(head, data[path]) {
+		if !found || !yamltext.SameText(head, data[path]) {
 			problems = append(problems, fmt.Errorf("%s: uncommitted changes; commit or stash them", path))
 		}
 	}

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // WorkTree compares a repo's files with HEAD.
@@ -20,7 +20,7 @@ type WorkTree struct{ *gitrepo.Repo }
 func (w WorkTree) Uncommitted(path string) bool {
 	now, _, _ := w.ReadFile(path)
 	head, _, err := w.HeadFile(path)
-	return err == nil && !charset.SameText(now, head)
+	return err == nil && !yamltext.SameText(now, head)
 }
 
 // YAMLFiles returns the YAML files below a folder that HEAD or the work tree has, sorted.

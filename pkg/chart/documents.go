@@ -16,7 +16,7 @@ import (
 	"helm.sh/helm/v3/pkg/releaseutil"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/plainyaml"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // largeDocument is the size in bytes from which a chart remembers that a document is valid. Such documents are mostly CRDs,
@@ -85,7 +85,7 @@ func (c *Chart) documents(ctx context.Context, in Rendering, own *chart.Chart, f
 func document(name, text string) (d Document, keep bool, err error) {
 	d = Document{Source: name, Text: text}
 	if !strings.Contains(text, release.HookAnnotation) {
-		if _, isValid := plainyaml.ReadMap([]byte(text), plainyaml.Digits); isValid {
+		if _, isValid := yamltext.ReadPlainMap([]byte(text), yamltext.Digits); isValid {
 			return d, true, nil
 		}
 		if _, err := chartutil.ReadValues([]byte(text)); err != nil { // only checks the syntax, with Helm's parser

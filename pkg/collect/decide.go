@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/excepted"
@@ -19,6 +18,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/submission"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // decide validates one submission and sets its action, without regard to other submissions.
@@ -141,7 +141,7 @@ func (s *Submission) application(ctx context.Context, in Input) (*argocd.Applica
 func (s *Submission) compare(now string, acceptUnseen bool) {
 	again := "have it redone on the current file, which kubectl apl submit " + s.App + " --current prints"
 	switch {
-	case charset.SameText([]byte(now), []byte(s.text)):
+	case yamltext.SameText([]byte(now), []byte(s.text)):
 		s.Action, s.Reason, s.inHead = Mark, "already in git", true
 		return
 	case isDigestOf(s.base, now), s.base == "" && (acceptUnseen || hasNoValues(now)):

@@ -9,11 +9,11 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // The keys of the file and of its entries, in the order in which messages list them.
@@ -54,7 +54,7 @@ type reader struct {
 }
 
 func (r *reader) problem(n *yaml.Node, message, next string) {
-	next = cmp.Or(charset.Pasted(n.Value), next)
+	next = cmp.Or(yamltext.Pasted(n.Value), next)
 	r.problems = append(r.problems, Problem{Line: max(n.Line, 1), Column: max(n.Column, 1), Message: message, Next: next})
 }
 

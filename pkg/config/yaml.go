@@ -10,13 +10,13 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // documents parses text and reads its first non-empty YAML document. A second one is reported as a problem.
 func (r *reader) documents(text []byte) {
-	if charset.IsUTF16(text) || !utf8.Valid(text) { // reject UTF-16, which the parser would accept
+	if yamltext.IsUTF16(text) || !utf8.Valid(text) { // reject UTF-16, which the parser would accept
 		r.problems = append(r.problems, syntaxProblem(text))
 		return
 	}

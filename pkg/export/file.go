@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // ErrSecret is returned for an object that is or contains a Secret.
@@ -61,7 +61,7 @@ func file(body []byte) []byte {
 
 // untouched reports whether text is an unedited export. It ignores CRLF line endings, which a checkout may add.
 func untouched(text []byte) bool {
-	text = charset.LF(text)
+	text = yamltext.LF(text)
 	line, rest, _ := bytes.Cut(text, []byte("\n"))
 	digest, ours := bytes.CutPrefix(line, []byte(headline))
 	return ours && string(digest) == valuefile.Digest(rest)

@@ -13,7 +13,7 @@ import (
 	"github.com/go-git/go-git/v5/plumbing"
 	"github.com/go-git/go-git/v5/plumbing/filemode"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // ErrRevision means that a revision is invalid, is missing from this clone, or has no common ancestor with HEAD.
@@ -52,7 +52,7 @@ func (r *Repo) ChangedSince(ctx context.Context, revision string, paths ...strin
 			to, failed := os.Readlink(filepath.Join(r.root, path))
 			now.Data, readable = []byte(filepath.ToSlash(to)), failed == nil
 		}
-		if !readable || !was.hasContent(now.Data) && !was.hasContent(charset.LF(now.Data)) {
+		if !readable || !was.hasContent(now.Data) && !was.hasContent(yamltext.LF(now.Data)) {
 			changed = append(changed, path)
 		}
 	}

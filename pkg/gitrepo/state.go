@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"context"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // state is a snapshot of HEAD, the index and the work tree, read for a set of changes.
@@ -69,7 +69,7 @@ func (s *state) matches(ctx context.Context, e entry, file Change) bool {
 	case e.hasContent(file.Data):
 		return true
 	case !c.filtered:
-		return c.why != "" && e.hasContent(charset.LF(file.Data))
+		return c.why != "" && e.hasContent(yamltext.LF(file.Data))
 	}
 	// Try both directions: an encrypting clean filter may not be deterministic, and some filters cannot smudge.
 	if data, err := s.readBlob(ctx, file.Path, e.id, true); err == nil && bytes.Equal(data, file.Data) {
@@ -89,7 +89,7 @@ func (s *state) dirty(ctx context.Context) []string {
 			return !t.equal(t.old) || !s.matches(ctx, committed, t.Change) // dirty, unless the change is a no-op
 		case t.old.Delete:
 			return !t.Delete && committed.id != ""
-		case !t.Delete && charset.SameText(t.old.Data, t.Data), committed.hasContent(charset.LF(t.old.Data)):
+		case !t.Delete && yamltext.SameText(t.old.Data, t.Data), committed.hasContent(yamltext.LF(t.old.Data)):
 			return false
 		case s.converted[t.Path].filtered && s.index.raw[t.Path].matchesStat(t.info): // no git binary: trust size and mtime
 			return false

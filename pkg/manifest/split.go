@@ -12,7 +12,7 @@ import (
 	kubeyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/yaml"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/plainyaml"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // sniffedBytes is how far the decoder looks for the brace that makes a text JSON, as in kubectl and Argo CD.
@@ -80,7 +80,7 @@ func singleObject(content string) (*unstructured.Unstructured, bool) {
 		return nil, false
 	}
 	// Argo CD ends each line with a newline, which a last block scalar keeps.
-	tree, ok := plainyaml.ReadMap([]byte(strings.TrimSuffix(content, "\n")+"\n"), plainyaml.IntOrFloat)
+	tree, ok := yamltext.ReadPlainMap([]byte(strings.TrimSuffix(content, "\n")+"\n"), yamltext.IntOrFloat)
 	object := &unstructured.Unstructured{Object: tree}
-	return object, ok && object.GroupVersionKind().Kind != "" && plainyaml.SurvivesJSON(tree)
+	return object, ok && object.GroupVersionKind().Kind != "" && yamltext.SurvivesJSON(tree)
 }

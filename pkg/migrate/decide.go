@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
@@ -20,6 +19,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // planApp plans the migration of one Application. It returns an error only if the repo or the cluster cannot be read.
@@ -274,7 +274,7 @@ func (d *decision) fileState(path string, data []byte) (state FileChange, existi
 // sameFile reports whether a file needs no rewrite. Managed files are compared by their parsed values, because the
 // operator and helmfile format them differently, and the header changes with unrelated settings.
 func sameFile(path string, a, b []byte) bool {
-	if charset.SameText(a, b) {
+	if yamltext.SameText(a, b) {
 		return true
 	}
 	place, _ := layout.Parse(path)
@@ -283,7 +283,7 @@ func sameFile(path string, a, b []byte) bool {
 	}
 	body, _, intact := valuefile.ReadManaged(a)
 	other, _, otherIntact := valuefile.ReadManaged(b)
-	return intact && otherIntact && (charset.SameText(body, other) || valuesinput.SameMeaning(body, other))
+	return intact && otherIntact && (yamltext.SameText(body, other) || valuesinput.SameMeaning(body, other))
 }
 
 var _ Managed = release.Managed{}

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -19,6 +18,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // compose builds the app's three files, scans them for secrets, and compares them with the repo.
@@ -197,7 +197,7 @@ func differsOnlyInDefaults(existing, want []byte) bool {
 	was, _ := values.DecodeObject("", existing) // nil if invalid
 	is, _ := values.DecodeObject("", want)      // nil if invalid
 	remarshaled, err := values.Marshal(was)
-	return err == nil && charset.SameText(remarshaled, existing) && values.Equal(appspec.NormalizeSpec(was), appspec.NormalizeSpec(is))
+	return err == nil && yamltext.SameText(remarshaled, existing) && values.Equal(appspec.NormalizeSpec(was), appspec.NormalizeSpec(is))
 }
 
 // warnOfEdits warns that the existing Application file will be overwritten, and lists the paths that differ. The

@@ -6,13 +6,13 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 const ruleRestored = "custom-restored"
@@ -34,7 +34,7 @@ func (d *decision) returnsToGit(ctx context.Context, custom []byte) (bool, error
 		}
 	}
 	_, hasManaged := committed[layout.ManagedFile(d.id)]
-	if !hasManaged || !charset.SameText(committed[layout.CustomFile(d.id)], custom) {
+	if !hasManaged || !yamltext.SameText(committed[layout.CustomFile(d.id)], custom) {
 		return false, nil
 	}
 	_, hasApplication := committed[layout.ApplicationFile(d.id)]

@@ -6,13 +6,13 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 const (
@@ -44,7 +44,7 @@ func (p *planner) readFile(at layout.Object, want []byte) (*repoFile, error) {
 	if !found {
 		return nil, nil //nolint:nilnil // a missing file is not an error
 	}
-	h := &repoFile{same: want != nil && charset.SameText(data, want)}
+	h := &repoFile{same: want != nil && yamltext.SameText(data, want)}
 	if h.same {
 		return h, nil
 	}
@@ -204,7 +204,7 @@ func (p *planner) committed(file *repoFile, path string, text []byte) (same, inH
 	if err != nil {
 		return false, false, errRead(path+" in HEAD", err)
 	}
-	return found && charset.SameText(data, text), found, nil
+	return found && yamltext.SameText(data, text), found, nil
 }
 
 func (r *Release) add(i *artifact.Item, action Action, path, reason string) {

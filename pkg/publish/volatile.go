@@ -9,10 +9,10 @@ import (
 	"path"
 	"regexp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // volatileCall matches a template action whose result can change between renders. Comparing two renderings would miss
@@ -34,7 +34,7 @@ func (r Renderer) volatileInputs(folder string, user map[string]any) (string, er
 			return err
 		}
 		text, err := fs.ReadFile(files, name)
-		sources = append(sources, charset.LF(text)...)
+		sources = append(sources, yamltext.LF(text)...)
 		return err
 	})
 	if err != nil || !volatileCall.Match(sources) {
@@ -61,7 +61,7 @@ func (p *planner) keepRendered(i *artifact.Item) {
 	i.Object.Text = stamped(i.Object.Text)
 	for _, at := range repofiles.Places(i.Object.ID) {
 		text, _, _ := p.in.Repo.ReadFile(at.Path()) // planner.compare reports read errors
-		text = charset.LF(text)
+		text = yamltext.LF(text)
 		if _, body, _ := bytes.Cut(text, []byte("\n")); bytes.Equal(text, stamped(body)) {
 			i.Object.Text = text
 		}

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -18,6 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // decision holds the state of an App while it is planned.
@@ -273,7 +273,7 @@ func (d *decision) planApplicationFile(text []byte, reason string) error {
 		d.scanUncommitted(d.file.path, text)
 	}
 	switch {
-	case !charset.SameText(d.file.text, text):
+	case !yamltext.SameText(d.file.text, text):
 		d.write(d.file.path, d.file.text, text, reason)
 	case !committed:
 		d.write(d.file.path, d.file.text, text, reasonUncommitted)

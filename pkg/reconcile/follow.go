@@ -7,12 +7,12 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 const ruleUncommitted = "override-uncommitted"
@@ -170,7 +170,7 @@ func (f *follower) try(ctx context.Context, text []byte, updates ...values.Leaf)
 // planChoices records the edits that were made by hand or by a submission.
 func (f *follower) planChoices(choices overridestate.Choices) error {
 	text, err := choices.Update(f.app.Choices, f.choicesText)
-	if err != nil || charset.SameText(text, f.choicesText) {
+	if err != nil || yamltext.SameText(text, f.choicesText) {
 		return err
 	}
 	f.app.Choices = choices
@@ -182,7 +182,7 @@ func (f *follower) planChoices(choices overridestate.Choices) error {
 
 // replace plans a new text for a file, or its deletion if that is nil. It blocks the app if the work tree has a third text.
 func (f *follower) replace(file string, before, after []byte) error {
-	if charset.SameText(before, after) {
+	if yamltext.SameText(before, after) {
 		return nil
 	}
 	if i := f.plannedChange(file); i >= 0 {
@@ -194,7 +194,7 @@ func (f *follower) replace(file string, before, after []byte) error {
 		return &readError{file, err}
 	}
 	switch {
-	case !charset.SameText(existing, before) && !charset.SameText(existing, after):
+	case !yamltext.SameText(existing, before) && !yamltext.SameText(existing, after):
 		f.add(finding.Finding{Rule: ruleUncommitted, Severity: finding.Error, File: file,
 			Message: "an override has to follow the platform, but the file has uncommitted changes", Next: "commit them, or stash them"})
 	case after == nil:

@@ -7,13 +7,13 @@ import (
 
 	"github.com/aymanbagabas/go-udiff"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
+	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // maxLayoutWork limits the size of a managed file in bytes, times the number of its changes. Each change parses the
@@ -25,7 +25,7 @@ const maxLayoutWork = 16 << 20
 //
 // It returns computed itself if that has the layout already, or if body cannot be edited to mean exactly the same.
 func inLayoutOf(body []byte, computed *values.Document) *values.Document {
-	old, err := values.Parse(computed.Name, []byte(omitted.Strip(string(charset.LF(body)))))
+	old, err := values.Parse(computed.Name, []byte(omitted.Strip(string(yamltext.LF(body)))))
 	if err != nil {
 		return computed
 	}

@@ -1,9 +1,9 @@
 package reconcile
 
 import (
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // planUncommittedChart commits an Application file that an earlier run left in the work tree. To detect that case,
@@ -16,7 +16,7 @@ func (d *decision) planUncommittedChart() error {
 	if err != nil {
 		return &readError{d.file.path, err}
 	}
-	if !found || charset.SameText(head, d.file.text) {
+	if !found || yamltext.SameText(head, d.file.text) {
 		return nil
 	}
 	text, _, err := d.updated(head)
@@ -24,7 +24,7 @@ func (d *decision) planUncommittedChart() error {
 		return nil //nolint:nilerr // no run has made the work tree's file from that one
 	}
 	moved, _ := d.withValuesRepo(text) // nil if the file cannot follow
-	if charset.SameText(text, d.file.text) || charset.SameText(moved, d.file.text) && !charset.SameText(text, head) {
+	if yamltext.SameText(text, d.file.text) || yamltext.SameText(moved, d.file.text) && !yamltext.SameText(text, head) {
 		d.write(d.file.path, d.file.text, d.file.text, reasonUncommitted)
 	}
 	return nil
@@ -41,7 +41,7 @@ func (d *decision) planUncommittedValues(path string, existing []byte) error {
 	}
 	body, now, _ := valuefile.ReadManaged(existing)
 	before, was, intact := valuefile.ReadManaged(head)
-	if !found || !intact || !charset.SameText(before, body) {
+	if !found || !intact || !yamltext.SameText(before, body) {
 		d.inputs = was.Changed(now)
 		d.write(path, existing, existing, reasonUncommitted)
 	}

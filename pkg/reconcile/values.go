@@ -5,7 +5,6 @@ import (
 	"path"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
@@ -14,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // planValues brings both value files up to date.
@@ -86,7 +86,7 @@ func (d *decision) planManaged(ctx context.Context, computed *values.Document, i
 	text := []byte(doc.Text())
 	_, above := valuefile.Managed(text, inputs)
 	omitsTheSame := omitted.Text(omitted.In(string(body))) == omitted.Text(omitted.In(doc.Text()))
-	if intact && (charset.SameText(body, text) || omitsTheSame && valuesinput.SameMeaning(body, text)) {
+	if intact && (yamltext.SameText(body, text) || omitsTheSame && valuesinput.SameMeaning(body, text)) {
 		d.scanManaged(doc, existing, above)
 		return d.planUncommittedValues(path, existing)
 	}

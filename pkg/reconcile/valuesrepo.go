@@ -4,13 +4,13 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 const reasonRepo = "the values repo has moved"
@@ -38,7 +38,7 @@ func (d *decision) followValuesRepo() {
 	switch {
 	case err != nil:
 		d.warnNotFollowed(err.Error())
-	case charset.SameText(before, after):
+	case yamltext.SameText(before, after):
 	case excluded:
 		d.warnNotFollowed(layout.ConfigFile + " excludes the app")
 	case planned >= 0:
@@ -59,7 +59,7 @@ func (d *decision) followValuesRepo() {
 // else is a person's edit, which no check has seen.
 func (d *decision) isCommitted(before, after []byte) bool {
 	committed, _ := d.inHead(d.file.path) // false if it cannot be read
-	return committed && (charset.SameText(d.file.text, before) || charset.SameText(d.file.text, after))
+	return committed && (yamltext.SameText(d.file.text, before) || yamltext.SameText(d.file.text, after))
 }
 
 func (d *decision) warnNotFollowed(why string) {

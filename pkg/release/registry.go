@@ -11,8 +11,8 @@ import (
 	"iter"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // MaxSize is the largest helmfile output that is read, in bytes. A typical registry has about 20 KB and the largest
@@ -38,8 +38,8 @@ func ParseRegistry(name string, data []byte) (*Registry, error) {
 	if len(data) > MaxSize {
 		return nil, p.errorAt(0, "the file is larger than %d MiB", MaxSize>>20)
 	}
-	if charset.IsUTF16(data) {
-		return nil, p.errorAt(0, charset.UTF16Message)
+	if yamltext.IsUTF16(data) {
+		return nil, p.errorAt(0, yamltext.UTF16Message)
 	}
 	p.data = bytes.TrimPrefix(data, []byte("\ufeff")) // PowerShell redirection writes a BOM
 	p.decoder = json.NewDecoder(bytes.NewReader(p.data))
@@ -160,7 +160,7 @@ func (p *parser) syntax(err error) error {
 	}
 	if at := max(int(syntax.Offset)-1, 0); at < len(p.data) {
 		line, _, _ := bytes.Cut(p.data[at:], []byte("\n"))
-		if pasted := charset.Pasted(string(line)); pasted != "" {
+		if pasted := yamltext.Pasted(string(line)); pasted != "" {
 			return p.errorAt(at, "%s", pasted)
 		}
 	}

@@ -8,10 +8,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // The header of apps.yaml records the digest of the body that was generated from env/apps. A later run compares the
@@ -23,7 +23,7 @@ const (
 )
 
 func digest(body []byte) string {
-	sum := sha256.Sum256(charset.LF(body)) // a checkout can have CRLF line endings
+	sum := sha256.Sum256(yamltext.LF(body)) // a checkout can have CRLF line endings
 	return hex.EncodeToString(sum[:])
 }
 
@@ -130,7 +130,7 @@ func (p *planner) planUncommitted(current []byte) (Effect, error) {
 	switch {
 	case err != nil:
 		return Refused, fmt.Errorf("read %s in HEAD: %w", layout.AppsFile, err)
-	case found && charset.SameText(head, current):
+	case found && yamltext.SameText(head, current):
 		return Same, nil
 	case found:
 		p.plan.Effect = Update

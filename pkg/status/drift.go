@@ -7,11 +7,11 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // driftReason explains why an app's values have not reached the cluster: not committed, not pushed or not synced.
@@ -55,7 +55,7 @@ func (r *reporter) driftReason(ctx context.Context, id app.ID, live *argocd.Appl
 func changesApplication(ctx context.Context, clone Clone, remote string, id app.ID) bool {
 	committed, _, _ := clone.HeadFile(layout.ApplicationFile(id)) // A file that cannot be read has another reason.
 	pushed, isPushed, _ := clone.FileAt(ctx, remote, layout.ApplicationFile(id))
-	return isPushed && !charset.SameText(committed, pushed)
+	return isPushed && !yamltext.SameText(committed, pushed)
 }
 
 // cloneIsBehind reports whether the remote has commits that HEAD lacks: fetched ones, or one that Argo CD has read for the
@@ -112,7 +112,7 @@ func (r *reporter) matchesWorkTree(id app.ID, read func(path string) ([]byte, bo
 			return false, err
 		}
 		here, err := r.in.Repo.Read(path)
-		if found != (err == nil) || !charset.SameText(here, there) {
+		if found != (err == nil) || !yamltext.SameText(here, there) {
 			return false, nil // an unreadable file counts as missing
 		}
 	}

@@ -3,7 +3,6 @@ package status
 import (
 	"context"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -12,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // repoApp is an app as read from the repo.
@@ -87,7 +87,7 @@ func (r *reporter) deployed(ctx context.Context, id app.ID, live *argocd.Applica
 		if err != nil || !found {
 			return false, nil //nolint:nilerr // the comparer reports the error
 		}
-		if here, err := r.in.Repo.Read(path); err != nil || !charset.SameText(here, there) {
+		if here, err := r.in.Repo.Read(path); err != nil || !yamltext.SameText(here, there) {
 			return false, nil //nolint:nilerr // the comparer reports the error
 		}
 	}

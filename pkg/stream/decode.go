@@ -5,9 +5,9 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/jsonnum"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // Blank reports whether the document has only blank lines, comments and its "---".
@@ -41,7 +41,7 @@ func (d Document) content() (line int, ok bool) {
 
 // Own returns a copy of the document's text, with LF line endings and without the leading "---".
 func (d Document) Own() []byte {
-	text := charset.LF(d.Text)
+	text := yamltext.LF(d.Text)
 	if d.JSON || !indicator(text) {
 		return text
 	}

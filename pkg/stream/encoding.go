@@ -4,14 +4,14 @@ import (
 	"fmt"
 	"unicode/utf8"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // checkEncoding rejects text that parsers misread or silently drop, such as invalid UTF-8 and control characters. It
 // also rejects a document marker after a line break other than LF, because Helm's parser would stop reading there.
 func (d Document) checkEncoding() error {
-	if charset.IsUTF16(d.Text) {
-		return d.errorAt(d.Line, 1, charset.UTF16Message)
+	if yamltext.IsUTF16(d.Text) {
+		return d.errorAt(d.Line, 1, yamltext.UTF16Message)
 	}
 	line, begin := d.Line, 0
 	for i := 0; i < len(d.Text); {

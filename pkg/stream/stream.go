@@ -11,8 +11,8 @@ import (
 	"io"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // ErrDocument is wrapped by the error for a document that Next skips. The next call continues after that document.
@@ -147,7 +147,7 @@ func (s *Reader) skip() error {
 // precede the content. %YAML is ignored. Any other directive is an error, because it would change the meaning.
 func (s *Reader) clean(from int) []byte {
 	line := s.buf[from:]
-	rest := bytes.TrimLeft(line, charset.ByteOrderMark)
+	rest := bytes.TrimLeft(line, yamltext.ByteOrderMark)
 	hasMark := len(rest) < len(line)
 	startsDocument := s.scan.state == scanStart || indicator(rest)
 	if hasMark && startsDocument { // Concatenated files can each have a byte order mark.

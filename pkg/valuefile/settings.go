@@ -5,8 +5,8 @@ import (
 	"path"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // Files reads the work tree of the values repo.
@@ -36,7 +36,7 @@ func Settings(files Files) (string, error) {
 			}
 			data, found, err := files.ReadFile(file)
 			if found && err == nil {
-				texts = append(texts, []byte(file), charset.LF(data)) // git may check out CRLF
+				texts = append(texts, []byte(file), yamltext.LF(data)) // git may check out CRLF
 			}
 		}
 	}

@@ -9,8 +9,8 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 const (
@@ -85,7 +85,7 @@ func ReadManaged(file []byte) (body []byte, in Inputs, intact bool) {
 		}
 		if sum, ok := strings.CutPrefix(line, digestIntro); ok {
 			body, sum = []byte(rest), strings.TrimSpace(sum)
-			if plain := charset.LF(body); sum == digest(plain) {
+			if plain := yamltext.LF(body); sum == digest(plain) {
 				return plain, in, true
 			}
 			return body, in, sum == digest(body)

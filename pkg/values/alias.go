@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/yamltext"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // checkAliases returns an error if expanding the aliases adds more than the given number of bytes.

@@ -5,7 +5,7 @@ import (
 
 	"sigs.k8s.io/yaml"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/plainyaml"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // decode unmarshals the first YAML or JSON document with Helm's parser. Untyped numbers become json.Number, which keeps
@@ -24,4 +24,6 @@ func decode(text []byte, out any) error {
 }
 
 // decodeMap is a fast path for sigs.k8s.io/yaml. TestDecodeMap and FuzzDecode check that its results match the library's.
-func decodeMap(text []byte) (map[string]any, bool) { return plainyaml.ReadMap(text, plainyaml.Digits) }
+func decodeMap(text []byte) (map[string]any, bool) {
+	return yamltext.ReadPlainMap(text, yamltext.Digits)
+}

@@ -12,7 +12,7 @@ import (
 
 	yamlv3 "go.yaml.in/yaml/v3"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // MaxSize is the maximum size of a text in bytes. It is far above the limits of a Kubernetes object (1.5 MB) and a Helm
@@ -192,8 +192,8 @@ func normalise(name string, text []byte) (string, error) {
 
 func checkEncoding(name string, text []byte) error {
 	switch {
-	case charset.IsUTF16(text):
-		return errorAt(name, 1, 1, charset.UTF16Message)
+	case yamltext.IsUTF16(text):
+		return errorAt(name, 1, 1, yamltext.UTF16Message)
 	case !utf8.Valid(text):
 		return invalidUTF8(name, string(text))
 	}

@@ -11,7 +11,7 @@ import (
 
 	yamlv3 "go.yaml.in/yaml/v3"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // Error is an error in a values text. Line and Column count from 1; 0 means unknown. Message never quotes a value:
@@ -116,7 +116,7 @@ func parserError(name, text string, err error, depthLimit int) *Error {
 		out.Message = "found a tab; YAML requires spaces"
 	}
 	for line := max(out.Line-1, 1); line <= out.Line+1; line++ { // the parser can be off by one line
-		if pasted := charset.Pasted(strings.Trim(lineOf(text, line), " ")); pasted != "" {
+		if pasted := yamltext.Pasted(strings.Trim(lineOf(text, line), " ")); pasted != "" {
 			out.Message += fmt.Sprintf("; on line %d %s", line, pasted)
 			break
 		}

@@ -11,7 +11,7 @@ import (
 	yamlv2 "go.yaml.in/yaml/v2"
 	yamlv3 "go.yaml.in/yaml/v3"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // maxDepth limits recursion into nodes. It is the limit of Helm's parser.
@@ -164,7 +164,7 @@ func (d *Document) inspect(n *yamlv3.Node, depth int) error {
 		}
 	}
 	if n.Kind == yamlv3.ScalarNode && n.Style == 0 && len(d.Renamed) < maxWarnings {
-		if pasted := charset.Pasted(n.Value); pasted != "" {
+		if pasted := yamltext.Pasted(n.Value); pasted != "" {
 			d.Renamed = append(d.Renamed, Warning{Line: n.Line, Column: n.Column, Message: pasted})
 		}
 	}

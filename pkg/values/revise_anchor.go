@@ -6,7 +6,7 @@ import (
 
 	yamlv3 "go.yaml.in/yaml/v3"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/yamltext"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // applyAtAnchor makes a change where its value is written, so that all aliases of that value follow. It returns nil unless each

@@ -6,7 +6,7 @@ import (
 
 	yamlv3 "go.yaml.in/yaml/v3"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/yamltext"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // reviser generates candidate texts for one change, the most readable first. The caller verifies them.

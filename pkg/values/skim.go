@@ -7,8 +7,7 @@ import (
 
 	yamlv2 "go.yaml.in/yaml/v2"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/plainyaml"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // Skim is a fast path for Parse that takes half the time, because it computes positions only when they are first
@@ -28,7 +27,7 @@ func Skim(name string, text []byte) (*Document, bool) {
 	if err := yamlv2.UnmarshalStrict(text, &root); err != nil { // strict mode rejects duplicate keys
 		return nil, false
 	}
-	out, ok := plainyaml.Convert(root, plainyaml.Digits)
+	out, ok := yamltext.ConvertPlain(root, yamltext.Digits)
 	tree, isMap := out.(map[string]any)
 	if _, deep := pathBeyond(tree, maxValuesDepth); !ok || !isMap || deep {
 		return nil, false
@@ -62,7 +61,7 @@ func plainCharacters(text string) bool {
 			return false
 		}
 	}
-	return ascii || utf8.ValidString(text) && !strings.ContainsAny(text, otherBreaks) && !strings.ContainsFunc(text, charset.Deceptive)
+	return ascii || utf8.ValidString(text) && !strings.ContainsAny(text, otherBreaks) && !strings.ContainsFunc(text, yamltext.Deceptive)
 }
 
 // skimmer finds the comments of a text without a parser. It handles the common forms of quoted and block scalars, and

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // Change holds the files of both sides of a change. It is safe for concurrent use.
@@ -81,7 +81,7 @@ func (s *side) file(name string) file {
 	}
 	return s.files.Get(name, func() file {
 		data, err := s.read(name)
-		return file{text: string(charset.LF(render.AsUTF8(data))), exists: err == nil}
+		return file{text: string(yamltext.LF(render.AsUTF8(data))), exists: err == nil}
 	})
 }
 

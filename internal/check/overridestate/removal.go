@@ -6,14 +6,14 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // Form is the way in which a key is kept from the templates.
@@ -81,7 +81,7 @@ var ErrManagedEdited = errors.New("the managed file is missing, or was edited by
 // digest in the header, and keeps the rest of the header and the line endings. It returns ErrManagedEdited if file does not
 // match its digest.
 func (c Choices) ManagedFile(file []byte) ([]byte, error) {
-	body, _, isIntact := valuefile.ReadManaged(charset.LF(file))
+	body, _, isIntact := valuefile.ReadManaged(yamltext.LF(file))
 	if !isIntact {
 		return nil, ErrManagedEdited
 	}
@@ -90,7 +90,7 @@ func (c Choices) ManagedFile(file []byte) ([]byte, error) {
 		return file, err
 	}
 	// The digest is the last line of a header. The lines above it come from the old file, and the rest from a new one.
-	oldHeader := linesOf(bytes.TrimSuffix(charset.LF(file), body))
+	oldHeader := linesOf(bytes.TrimSuffix(yamltext.LF(file), body))
 	fresh, headerLines := valuefile.Managed(revised, valuefile.Inputs{})
 	aboveDigest := oldHeader[:len(oldHeader)-1]
 	fromDigest := linesOf(fresh)[headerLines-1:]

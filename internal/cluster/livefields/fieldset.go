@@ -8,9 +8,9 @@ import (
 
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/managedfields"
+	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 )
 
 // field is a field of a live object that has a field manager.

@@ -6,13 +6,13 @@ import (
 	"io/fs"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // reader returns the function that reads the files of an app. For an edit that will be committed, the files to be written
@@ -50,7 +50,7 @@ func (r Repo) committedFiles(id app.ID) map[string][]byte {
 		switch {
 		case errHead != nil, isUnreadable, lacksRequiredFile:
 			return nil
-		case charset.SameText(inHead, inWorkTree):
+		case yamltext.SameText(inHead, inWorkTree):
 			continue
 		case file == layout.ManagedFile(id) && removeSameKeys(inHead, inWorkTree): // An edit changes only which keys this file leaves out.
 			continue

@@ -7,8 +7,6 @@ import (
 	"fmt"
 	"regexp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -18,7 +16,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // savedName is what messages call the text that the user has saved.
@@ -82,7 +82,7 @@ func readDraft(ctx context.Context, repo Repo, name string, path treediff.Path) 
 		return App{}, nil, fmt.Errorf("only App Platform's own apps have one file for their overrides; edit an object of %s as KIND/NAME, or one value with --path", a.Name)
 	}
 	if len(path) == 0 {
-		return a, charset.LF(bytes.TrimPrefix(a.last().Text, []byte(charset.ByteOrderMark))), nil
+		return a, yamltext.LF(bytes.TrimPrefix(a.last().Text, []byte(yamltext.ByteOrderMark))), nil
 	}
 	text, err := valueText(ctx, a, path)
 	return a, text, err
@@ -185,8 +185,8 @@ func encodedLike(text, other []byte) []byte {
 	if bytes.Contains(other, []byte("\r\n")) {
 		text = bytes.ReplaceAll(text, []byte("\n"), []byte("\r\n"))
 	}
-	if bytes.HasPrefix(other, []byte(charset.ByteOrderMark)) {
-		text = append([]byte(charset.ByteOrderMark), text...)
+	if bytes.HasPrefix(other, []byte(yamltext.ByteOrderMark)) {
+		text = append([]byte(yamltext.ByteOrderMark), text...)
 	}
 	return text
 }

@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // file is a file of an app before and after an edit. A text is nil if the file does not exist.
@@ -22,7 +22,7 @@ func (f file) differs() bool { return !bytes.Equal(f.before, f.after) }
 
 // has reports whether text equals the file's content either before or after the edit.
 func (f file) has(text []byte) bool {
-	return charset.SameText(text, f.before) || charset.SameText(text, f.after)
+	return yamltext.SameText(text, f.before) || yamltext.SameText(text, f.after)
 }
 
 // appFiles holds the files that an edit of an app has read.

@@ -10,11 +10,11 @@ import (
 	"github.com/aymanbagabas/go-udiff"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/yamltext"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/stream"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // changedLines returns the lines that an edit removes from a file and adds to it, with secrets masked.

@@ -18,7 +18,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -35,6 +34,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 const (
@@ -388,7 +388,7 @@ func drawStack(t *rapid.T) previewtest.Files {
 	save := rapid.SampledFrom([]func(string) string{
 		strings.Clone,
 		func(text string) string { return strings.ReplaceAll(text, "\n", "\r\n") },
-		func(text string) string { return charset.ByteOrderMark + text },
+		func(text string) string { return yamltext.ByteOrderMark + text },
 		func(text string) string { return "---\n" + text },
 	}).Draw(t, "how the files are saved")
 	for _, name := range append(names, appsFile, "own/values.yaml") {

@@ -11,10 +11,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // unfinishedName is the file in a clone's git folder that describes an edit from its commit until its command has
@@ -32,7 +32,7 @@ type unfinishedEdit struct {
 	Apps []string `json:"apps,omitempty"`
 }
 
-func digest(text []byte) string { return fmt.Sprintf("%x", sha256.Sum256(charset.LF(text))) }
+func digest(text []byte) string { return fmt.Sprintf("%x", sha256.Sum256(yamltext.LF(text))) }
 
 // unfinishedFile returns the path of the file unfinishedName. In a linked work tree, .git is a file that names the git folder.
 func unfinishedFile(repo *gitrepo.Repo) string {

@@ -17,7 +17,7 @@ import (
 	"github.com/tailscale/hujson"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // VSCodeSettings is the file of a workspace's settings. It is JSON that can have comments and trailing commas.
@@ -70,14 +70,14 @@ var errorPlace = regexp.MustCompile(`line \d+, column \d+`)
 // yaml.schemas setting, which it adds if the file lacks it.
 func (s *settings) parse() (err error) {
 	switch {
-	case charset.IsUTF16(s.text):
-		return errors.New(charset.UTF16Message)
+	case yamltext.IsUTF16(s.text):
+		return errors.New(yamltext.UTF16Message)
 	case len(s.text) > maxSettings:
 		return fmt.Errorf("it is larger than %d MiB", maxSettings>>20)
 	case bytes.Count(s.text, []byte("\r")) > bytes.Count(s.text, []byte("\r\n")): // The parser does not end a comment at a lone CR.
 		return errors.New("a line ends in CR alone, instead of LF or CRLF")
 	}
-	text := strings.TrimPrefix(string(s.text), charset.ByteOrderMark)
+	text := strings.TrimPrefix(string(s.text), yamltext.ByteOrderMark)
 	s.newline = "\n"
 	if strings.Contains(text, "\r\n") {
 		s.newline = "\r\n"
@@ -189,8 +189,8 @@ func writeSettings(tree *repotree.Tree, schemas map[string]string) error {
 		s.associate(name, schemas[name])
 	}
 	text := s.root.Pack()
-	if bytes.HasPrefix(s.text, []byte(charset.ByteOrderMark)) {
-		text = append([]byte(charset.ByteOrderMark), text...)
+	if bytes.HasPrefix(s.text, []byte(yamltext.ByteOrderMark)) {
+		text = append([]byte(yamltext.ByteOrderMark), text...)
 	}
 	if bytes.Equal(text, s.text) {
 		return nil

@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // OnBranch calls commit(dir) in a temporary work tree of HEAD, and then creates the branch. An existing branch is
@@ -22,7 +22,7 @@ func OnBranch(ctx context.Context, repo *gitrepo.Repo, name string, changes []gi
 	}
 	if id, _ = git.Line(ctx, "rev-parse", "--quiet", "--verify", "refs/heads/"+name); id != "" {
 		for _, c := range changes {
-			if there, _, err := repo.FileAt(ctx, id, c.Path); err != nil || !charset.SameText(there, c.Data) {
+			if there, _, err := repo.FileAt(ctx, id, c.Path); err != nil || !yamltext.SameText(there, c.Data) {
 				return "", fmt.Errorf("branch %s exists with other content; pass a new name as --branch", name)
 			}
 		}

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // Rule is a line of an ignore or attributes file. Later rules override earlier ones.
@@ -34,7 +34,7 @@ func (s Syntax) Parse(name, dir string, data []byte) (rules []Rule) {
 	if s.Attributes {
 		grammar = attributesLine
 	}
-	for i, line := range strings.Split(strings.TrimPrefix(string(charset.LF(data)), "\ufeff"), "\n") {
+	for i, line := range strings.Split(strings.TrimPrefix(string(yamltext.LF(data)), "\ufeff"), "\n") {
 		m := grammar.FindStringSubmatch(line)
 		if m == nil || line[0] == '#' || m[1] == " " {
 			continue

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/yamltext"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // Kinds holds the kinds for which MayDefine can report true on some texts, sorted, by their API group. The zero value is empty.

@@ -15,7 +15,6 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
@@ -23,6 +22,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 const (
@@ -131,7 +131,7 @@ func redact(urls []string) {
 
 // digest hashes text with LF line endings, because a checkout on Windows can convert them to CRLF.
 func digest(text []byte) string {
-	return valuefile.Digest(charset.LF(text))
+	return valuefile.Digest(yamltext.LF(text))
 }
 
 // Read returns the Cluster of the first path that is a recording, or nil if no path is one.

@@ -4,8 +4,7 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/plainyaml"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/yamltext"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // maxKeptYAML limits the bytes of the texts whose maps are kept. A map takes some ten times the size of its text.
@@ -25,7 +24,7 @@ func (m *yamlMaps) readOr(decode func(string) map[string]any) func(string) map[s
 		if kept := m.find(text); kept != nil {
 			return deepcopy.Of(kept) // A template can change the map.
 		}
-		decoded, ok := plainyaml.ReadMap([]byte(text), plainyaml.Float)
+		decoded, ok := yamltext.ReadPlainMap([]byte(text), yamltext.Float)
 		if !ok {
 			return decode(text)
 		}

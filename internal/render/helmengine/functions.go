@@ -12,8 +12,8 @@ import (
 	yamlv3 "go.yaml.in/yaml/v3"
 	"sigs.k8s.io/yaml"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/plainyaml"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // guardAll replaces some of the functions, and then gives each its guard. The method bind adds include and tpl.
@@ -76,7 +76,7 @@ func required(message string, value any) (any, error) {
 
 // ToYAML is the function toYaml, in the form that reports an error.
 func ToYAML(value any) (string, error) {
-	if data, ok := plainyaml.Write(value); ok {
+	if data, ok := yamltext.WritePlain(value); ok {
 		return strings.TrimSuffix(string(data), "\n"), nil
 	}
 	data, err := yaml.Marshal(value)

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 )
 
 // This file is for the maps and lists of which a template makes one text for each entry: an argument such as

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"unicode/utf8"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/yamltext"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 const blanks = " \t\r\n"

@@ -8,7 +8,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // ErrSyntax means that git would reject a setting. The wrapping error gives its location.
@@ -40,7 +40,7 @@ func ReadFile(path string) (Config, error) {
 
 func parse(name string, data []byte) (entries Config, err error) {
 	unquote := strings.NewReplacer(`\t`, "\t", `\b`, "\b", `\n`, "\n", `\\`, `\`, `\"`, `"`, "\\\n", "", `"`, "")
-	text := strings.TrimPrefix(string(charset.LF(data)), "\ufeff") + "\n\n"
+	text := strings.TrimPrefix(string(yamltext.LF(data)), "\ufeff") + "\n\n"
 	for section, line := "", 1; text != ""; {
 		origin := fmt.Sprintf("%s:%d", name, line)
 		m := statement.FindStringSubmatch(text)

@@ -3,7 +3,7 @@ package treediff_test
 import (
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
+	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 )
 
 func TestCatchUpWithItemsInAText(t *testing.T) {

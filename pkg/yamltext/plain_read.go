@@ -1,7 +1,7 @@
 // Package plainyaml reads and writes YAML with the results of sigs.k8s.io/yaml, which Helm and Kubernetes use. It has the
 // same parser and emitter, but skips that library's round trip through JSON. Where the round trip could change the result,
 // its functions report false, and the caller asks the library.
-package plainyaml
+package yamltext
 
 import (
 	"encoding/json"
@@ -35,21 +35,21 @@ func IntOrFloat(digits string) any {
 	return Float(digits)
 }
 
-// ReadMap parses the first document of a text. It reports false for an error, for a document that is no map, and where
+// ReadPlainMap parses the first document of a text. It reports false for an error, for a document that is no map, and where
 // Convert does.
-func ReadMap(text []byte, number Number) (map[string]any, bool) {
+func ReadPlainMap(text []byte, number Number) (map[string]any, bool) {
 	var root any
 	if err := yamlv2.Unmarshal(text, &root); err != nil {
 		return nil, false
 	}
-	converted, ok := Convert(root, number)
+	converted, ok := ConvertPlain(root, number)
 	tree, isMap := converted.(map[string]any)
 	return tree, ok && isMap
 }
 
-// Convert returns a result of the YAML parser in the types of JSON. It reports false for a key that is no string, invalid
+// ConvertPlain returns a result of the YAML parser in the types of JSON. It reports false for a key that is no string, invalid
 // UTF-8, infinity and NaN.
-func Convert(parsed any, number Number) (any, bool) { return number.convert(parsed, 0) }
+func ConvertPlain(parsed any, number Number) (any, bool) { return number.convert(parsed, 0) }
 
 func (number Number) convert(parsed any, depth int) (any, bool) {
 	if depth > maxDepth {

@@ -1,5 +1,5 @@
 // Package charset detects invisible changes that shells, editors and web pages make to a text.
-package charset
+package yamltext
 
 import (
 	"fmt"

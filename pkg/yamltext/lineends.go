@@ -1,8 +1,6 @@
-package charset
+package yamltext
 
-import (
-	"bytes"
-)
+import "bytes"
 
 // LF replaces each CRLF with LF. Editors, and checkouts with core.autocrlf, write CRLF.
 func LF(text []byte) []byte { return bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")) }

@@ -11,8 +11,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/treediff"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/speed"
+	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 )
 
 // check makes the user's edits of a base on the platform's value. want is the result, or the cause of the first conflict.

@@ -1,4 +1,4 @@
-package plainyaml
+package yamltext
 
 import (
 	"math"
@@ -10,8 +10,8 @@ import (
 // maxWritten limits the nesting of a written value, which may contain itself.
 const maxWritten = 200
 
-// Write returns a value as YAML. It reports false unless the value has only the types that templates usually pass.
-func Write(value any) ([]byte, bool) {
+// WritePlain returns a value as YAML. It reports false unless the value has only the types that templates usually pass.
+func WritePlain(value any) ([]byte, bool) {
 	reread, ok := asReread(value, 0)
 	if !ok {
 		return nil, false

@@ -4,13 +4,11 @@ import (
 	"strings"
 
 	yamlv3 "go.yaml.in/yaml/v3"
-
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/charset"
 )
 
 // MayHaveAliases reports whether the text may contain both an anchor and an alias.
 func MayHaveAliases(text string) bool {
-	isUTF16 := charset.IsUTF16([]byte(text[:min(len(text), 4)]))
+	isUTF16 := IsUTF16([]byte(text[:min(len(text), 4)]))
 	return isUTF16 || mayHold(text, '&') && mayHold(text, '*')
 }
 

@@ -1,4 +1,4 @@
-package plainyaml
+package yamltext
 
 import (
 	"encoding/json"
@@ -16,7 +16,7 @@ import (
 // compareWritten reports whether Write takes a value, and fails the test if the library writes something else.
 func compareWritten(t rapid.TB, value any) bool {
 	t.Helper()
-	got, isTaken := Write(value)
+	got, isTaken := WritePlain(value)
 	if want, err := yaml.Marshal(value); isTaken && (err != nil || string(got) != string(want)) {
 		t.Errorf("%#v: got %q, and the library writes %q, %v", value, got, want, err)
 	}
@@ -76,7 +76,7 @@ func TestFloatAgreesWithLibrary(t *testing.T) {
 		if err := yaml.Unmarshal(text, &want); err != nil {
 			t.Fatal(err)
 		}
-		got, isTaken := ReadMap(text, Float)
+		got, isTaken := ReadPlainMap(text, Float)
 		if diff := cmp.Diff(want, got); diff != "" || !isTaken {
 			t.Errorf("%s is read without the library: %t (-want +got)\n%s", number, isTaken, diff)
 		}
