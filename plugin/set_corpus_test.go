@@ -20,7 +20,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/output"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
@@ -238,7 +237,7 @@ func renderedImage(t *testing.T, r *platformRepo, c objects.ListedContainer) str
 	isCRD := func(text manifest.Text) bool { return syncrisk.OnlyCRDs(text.Content) }
 	for _, o := range fixture.Must(manifest.Objects(slices.DeleteFunc(renderApp(t, r, c.App, helmversion.V3), isCRD))) {
 		if layout, hasPods := workload.LayoutOf(o, ""); hasPods && workload.NameOf(o.ID) == c.Workload {
-			image, _ := tree.At(o.Tree, layout.ContainerField(c.Container, tree.Path("image"))).(string)
+			image, _ := values.At(o.Tree, layout.ContainerField(c.Container, values.PathOf("image"))).(string)
 			return image
 		}
 	}

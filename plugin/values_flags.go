@@ -12,7 +12,6 @@ import (
 	"unicode/utf8"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/jsonnum"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
@@ -156,7 +155,7 @@ func jsonAssignments(text string) ([]values.Assignment, error) {
 
 func objectAssignments(text string) (list []values.Assignment, err error) {
 	var object map[string]any
-	if !json.Valid([]byte(text)) || jsonnum.NewDecoder(strings.NewReader(text)).Decode(&object) != nil || len(object) == 0 {
+	if !json.Valid([]byte(text)) || values.NewJSONDecoder(strings.NewReader(text)).Decode(&object) != nil || len(object) == 0 {
 		return nil, errors.New(`--set-json: the object is empty or not JSON; write it as in '{"replicas":2}'`)
 	}
 	for _, leaf := range values.Leaves(object, nil) {

@@ -7,10 +7,10 @@ import (
 	admissionv1 "k8s.io/api/admission/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/jsonnum"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/pkg/admission"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // applications reviews Argo CD's Applications.
@@ -59,7 +59,7 @@ func readApplication(text []byte) (*argocd.Application, error) {
 			continue
 		}
 		var value any
-		if err := jsonnum.Decode(raw, &value); err != nil {
+		if err := values.DecodeJSON(raw, &value); err != nil {
 			return nil, apierrors.NewBadRequest("the request has no JSON object")
 		}
 		object[key] = value

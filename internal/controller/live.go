@@ -10,13 +10,13 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/jsonnum"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // liveApp is an Application as the watch last saw it, trimmed. It is never modified.
@@ -62,8 +62,8 @@ func (w *watch) apps() (map[string]*liveApp, int) {
 // toApplication returns nil for an invalid Application.
 func toApplication(object *unstructured.Unstructured) *argocd.Application {
 	var tree map[string]any
-	text, _ := object.MarshalJSON() // It came from JSON.
-	_ = jsonnum.Decode(text, &tree) // argocd.Application takes numbers as json.Number.
+	text, _ := object.MarshalJSON()    // It came from JSON.
+	_ = values.DecodeJSON(text, &tree) // argocd.Application takes numbers as json.Number.
 	a, _ := argocd.New(tree)
 	return a
 }

@@ -15,9 +15,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/apps"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/jsonnum"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // CheckInstance applies the rules for an instance's spec.
@@ -108,7 +108,7 @@ func Inline(v *apps.Values) map[string]any {
 // Tree decodes a JSON object, and keeps numbers as json.Number. It returns nil for any other JSON value.
 func Tree(raw *runtime.RawExtension) (tree map[string]any) {
 	if raw != nil {
-		_ = jsonnum.Decode(raw.Raw, &tree) // on an error, tree stays nil
+		_ = values.DecodeJSON(raw.Raw, &tree) // on an error, tree stays nil
 	}
 	return tree
 }

@@ -9,7 +9,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -95,7 +94,7 @@ func (g followGuard) check(ctx context.Context, id app.ID) {
 	}
 	isPushed := func(key values.Path) bool {
 		old, found := values.Lookup(pushed, key)
-		return found && values.Equal(old, tree.At(committed.Custom.Values, key))
+		return found && values.Equal(old, values.At(committed.Custom.Values, key))
 	}
 	unpushedKeys := slices.DeleteFunc(committed.Choices.Followed(), isPushed)
 	if len(unpushedKeys) == 0 {

@@ -9,7 +9,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -72,7 +71,7 @@ func keepsOldSetting(ctx context.Context, a overridestate.App, o overridestate.O
 		return false
 	}
 	old := a.Past.Origin(ctx, o.Path, o.Value).Managed // the platform's value when the user made the override
-	managed := tree.At(a.Managed.Values, o.Path)
+	managed := values.At(a.Managed.Values, o.Path)
 	isCopy := !treediff.IsAbsent(old) && values.Equal(old, o.Value)
 	isDroppedByPlatform := treediff.IsAbsent(managed)
 	if isCopy || isDroppedByPlatform {
@@ -92,7 +91,7 @@ func wordsOf(value any) []string {
 // canFollow reports whether --follow can bring a stale override up to date. The user's edit must apply to the new
 // managed value without a conflict. In a conflict, --follow keeps the user's side.
 func canFollow(ctx context.Context, a overridestate.App, o overridestate.Override) bool {
-	managed := tree.At(a.Managed.Values, o.Path)
+	managed := values.At(a.Managed.Values, o.Path)
 	if o.State != overridestate.Stale || !overridestate.IsMergeable(o.Value) || !overridestate.IsMergeable(managed) {
 		return false
 	}

@@ -11,7 +11,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -195,7 +194,7 @@ func (r *reviewer) renderFailure(ctx context.Context, before *cause.App, after c
 		return err == nil
 	}
 	if before != nil {
-		isKeyEdited := failingKey != nil && tree.Differs(before.Custom.Values, after.Custom.Values, failingKey)
+		isKeyEdited := failingKey != nil && values.Differs(before.Custom.Values, after.Custom.Values, failingKey)
 		if !isKeyEdited && !renders(*before) { // The app was already broken.
 			return reviewed{others: []finding.Finding{f}}
 		}

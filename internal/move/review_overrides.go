@@ -9,7 +9,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/upgrade"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -64,7 +63,7 @@ func (r *reviewer) judgeOverrides(ctx context.Context, c change, before *cause.A
 // That is how a user prepares for a chart that renames the key.
 func hasSuccessor(ctx context.Context, old cause.App, custom *values.Document, key values.Path) bool {
 	all := values.Leaves(custom.Values, nil)
-	for _, leaf := range values.Leaves(tree.At(custom.Values, key), key) {
+	for _, leaf := range values.Leaves(values.At(custom.Values, key), key) {
 		var twins []values.Path
 		for _, other := range all {
 			if !other.Path.HasPrefix(key) && values.Equal(other.Value, leaf.Value) {
@@ -82,10 +81,10 @@ func hasSuccessor(ctx context.Context, old cause.App, custom *values.Document, k
 // only removes a part of such a key has none.
 func (r *reviewer) newlyUnread(ctx context.Context, c change, after cause.App) []finding.Finding {
 	isSet := func(leaf values.Leaf) bool {
-		return tree.Differs(c.before.custom.Values, c.after.custom.Values, leaf.Path)
+		return values.Differs(c.before.custom.Values, c.after.custom.Values, leaf.Path)
 	}
 	undefined := group.Where(r.rules.Unknown(after.Chart, c.id, c.after.managed, c.after.custom), func(f finding.Finding) bool {
-		return slices.ContainsFunc(values.Leaves(tree.At(c.after.custom.Values, pathOf(f)), pathOf(f)), isSet)
+		return slices.ContainsFunc(values.Leaves(values.At(c.after.custom.Values, pathOf(f)), pathOf(f)), isSet)
 	})
 	return after.Dead(ctx, undefined)
 }

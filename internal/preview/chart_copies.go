@@ -10,7 +10,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
@@ -74,7 +73,7 @@ func staleCopyOfEntry(n *graph.Node, entry *render.ChartInput) []finding.Finding
 	f.Message = phrase.Printable(fmt.Sprintf("%s %s is not deployed: helmCharts asks for it, but %s holds %s", path.Base(entry.Copy), entry.Version, entry.Copy, held))
 	f.Next = "replace the copy, or remove it and give the entry a repo"
 	if doc, err := values.Parse(f.File, n.Side.Tree.Peek(f.File)); err == nil {
-		f.Line, _ = doc.Position(tree.Path("helmCharts").Index(entry.Entry).Key("version"))
+		f.Line, _ = doc.Position(values.PathOf("helmCharts").Index(entry.Entry).Key("version"))
 	}
 	return []finding.Finding{f}
 }
@@ -92,7 +91,7 @@ func staleCopiesIn(n *graph.Node, folder string, subcharts []chart.Part) (found 
 			if message == "" {
 				continue
 			}
-			line, _ := doc.Position(tree.Path("dependencies").Index(i).Key("version"))
+			line, _ := doc.Position(values.PathOf("dependencies").Index(i).Key("version"))
 			found = append(found, finding.Finding{
 				Rule: ruleDependencies, Severity: finding.Warning, File: file, Line: line, Message: message,
 				Next: "run helm dependency update " + phrase.ShellQuote(folder) + ", and commit the new copy in place of the old one",

@@ -6,7 +6,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -64,7 +63,7 @@ const maxNulls = 20
 func newNulls(before, after *rendered.Release) (keys []values.Path) {
 	old := before.Listed()
 	for _, leaf := range values.Leaves(after.Listed(), nil) {
-		if leaf.Value == nil && tree.At(old, leaf.Path) != nil && len(keys) < maxNulls {
+		if leaf.Value == nil && values.At(old, leaf.Path) != nil && len(keys) < maxNulls {
 			keys = append(keys, leaf.Path)
 		}
 	}
@@ -80,7 +79,7 @@ func comesBack(r *rendered.Release, key values.Path) bool {
 		}
 	}
 	effective, _ := r.Chart.Effective(others) // After an error, no key has a value.
-	return !tree.IsEmpty(tree.At(effective, key))
+	return !values.IsEmpty(values.At(effective, key))
 }
 
 func staysUnderHelm4(r *rendered.Release, key values.Path) bool {
@@ -90,5 +89,5 @@ func staysUnderHelm4(r *rendered.Release, key values.Path) bool {
 	}
 	assumed, _ := r.Chart.Effective(r.Values) // After an error, no key has a value.
 	underHelm4, _ := other.Effective(r.Values)
-	return tree.IsEmpty(tree.At(assumed, key)) && !tree.IsEmpty(tree.At(underHelm4, key))
+	return values.IsEmpty(values.At(assumed, key)) && !values.IsEmpty(values.At(underHelm4, key))
 }

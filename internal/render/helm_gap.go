@@ -7,7 +7,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -69,7 +68,7 @@ func (c *helmChoice) hasOtherValue(helm3 *Release) bool {
 		return true
 	}
 	with4, _, err := helm4.Chart.Judged(helm4.Values)
-	isSet := func(key values.Path) bool { return tree.At(with3, key) != nil || tree.At(with4, key) != nil }
+	isSet := func(key values.Path) bool { return values.At(with3, key) != nil || values.At(with4, key) != nil }
 	const limit = 100_000
 	return err != nil || slices.ContainsFunc(values.Differences(with3, with4, limit), isSet)
 }

@@ -5,7 +5,6 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/jsonnum"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
@@ -92,7 +91,7 @@ func (s *loading) layers(major helmversion.Major) (layers []Layer, merged map[st
 func (s *loading) inline(major helmversion.Major) (Layer, error) {
 	options := s.options.Helm
 	var tree map[string]any
-	if len(options.ValuesObject) > 0 && jsonnum.Decode(options.ValuesObject, &tree) != nil {
+	if len(options.ValuesObject) > 0 && values.DecodeJSON(options.ValuesObject, &tree) != nil {
 		return Layer{}, &values.Error{Name: s.At + ".helm." + FieldValuesObject, Message: "the values are not a map"}
 	}
 	field := FieldValues

@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // Form identifies the value files that a migrated Application reads.
@@ -44,7 +44,7 @@ func (a *Application) Build(form Form) (object map[string]any, warnings []findin
 	for key, value := range a.spec() {
 		if key != "source" && key != "sources" {
 			// In server-side apply, a manager that applies a null comes to own that field, which makes the next apply fail.
-			spec[key] = deepcopy.WithoutNulls(value)
+			spec[key] = values.WithoutNulls(value)
 		}
 	}
 	spec["sources"] = a.buildSources(chart, form)
@@ -88,7 +88,7 @@ func (a *Application) buildSources(chart Source, form Form) []any {
 		case s.At == chart.At:
 			out = append(out, buildChartSource(chart, form.ID))
 		case s.Ref != layout.ValuesRef && !folded(s):
-			out = append(out, deepcopy.WithoutNulls(s.tree))
+			out = append(out, values.WithoutNulls(s.tree))
 		}
 	}
 	return append(out, map[string]any{
@@ -101,7 +101,7 @@ func (a *Application) buildSources(chart Source, form Form) []any {
 // buildChartSource copies the chart source and replaces its values with the two value files. It sets releaseName, which
 // would otherwise default to the Application's name.
 func buildChartSource(chart Source, id app.ID) map[string]any {
-	out := deepcopy.WithoutNulls(chart.tree)
+	out := values.WithoutNulls(chart.tree)
 	if chart.Ref == "" || chart.Ref == layout.ValuesRef {
 		delete(out, "ref") // an existing ref is ignored in spec.source, but would count in spec.sources
 	}
@@ -110,7 +110,7 @@ func buildChartSource(chart Source, id app.ID) map[string]any {
 			delete(out, tool) // Argo CD removes the empty field, and the root app would keep restoring it
 		}
 	}
-	helm := deepcopy.WithoutNulls(chart.helm)
+	helm := values.WithoutNulls(chart.helm)
 	for _, key := range inlineFields() {
 		delete(helm, key)
 	}
@@ -178,7 +178,7 @@ func isTransient(annotation string) bool {
 // declaredMetadata returns the declared metadata with the protective sync options added.
 func (a *Application) declaredMetadata(id app.ID) (map[string]any, []finding.Finding) {
 	metadata := declaredMeta(a.metadata())
-	annotations := deepcopy.WithoutNulls(child(metadata, "annotations"))
+	annotations := values.WithoutNulls(child(metadata, "annotations"))
 	options, warnings := a.protect()
 	annotations[syncOptions] = options
 	if paths := text(annotations, RefreshPaths); paths != "" {

@@ -4,8 +4,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // Declared returns the Application's DeclaredForm. Unlike Build, it adds nothing, not even protective sync options.
@@ -22,12 +22,12 @@ func DeclaredForm(object map[string]any) map[string]any {
 		"metadata":   declaredMeta(child(object, "metadata")),
 	}
 	if spec, ok := object["spec"]; ok {
-		out["spec"] = deepcopy.Of(spec)
+		out["spec"] = values.Copy(spec)
 		return out
 	}
 	for key, value := range object {
 		if _, written := out[key]; !written && key != "status" {
-			out[key] = deepcopy.Of(value)
+			out[key] = values.Copy(value)
 		}
 	}
 	return out
@@ -38,7 +38,7 @@ func declaredMeta(live map[string]any) map[string]any {
 	metadata := map[string]any{}
 	for _, key := range []string{"name", "namespace", "labels", "finalizers"} {
 		if value, ok := live[key]; ok && value != nil {
-			metadata[key] = deepcopy.WithoutNulls(value)
+			metadata[key] = values.WithoutNulls(value)
 		}
 	}
 	if list, ok := metadata["finalizers"].([]any); ok {
@@ -47,7 +47,7 @@ func declaredMeta(live map[string]any) map[string]any {
 			delete(metadata, "finalizers")
 		}
 	}
-	annotations := deepcopy.WithoutNulls(child(live, "annotations"))
+	annotations := values.WithoutNulls(child(live, "annotations"))
 	for _, mark := range []string{appspec.Paused, appspec.Suspended, appspec.AwaitsOperator} {
 		if _, paused := annotations[mark]; paused { // In git or in a backup, the pause would never end.
 			delete(annotations, mark)
@@ -67,5 +67,5 @@ const BackupAnnotation = "apl.io/backup"
 
 // Copy returns an exact deep copy of tree, including nulls.
 func Copy(tree map[string]any) map[string]any {
-	return deepcopy.Of(tree)
+	return values.Copy(tree)
 }

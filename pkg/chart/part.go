@@ -6,8 +6,6 @@ import (
 
 	"helm.sh/helm/v3/pkg/chart"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -49,7 +47,7 @@ func (c *Chart) Defaults() (map[string]any, Part, error) {
 		return nil, Part{}, err
 	}
 	stashed.restore(effective)
-	return deepcopy.Of(effective), partOf(own), nil // The restored maps belong to the chart.
+	return values.Copy(effective), partOf(own), nil // The restored maps belong to the chart.
 }
 
 // enableAll removes the conditions and tags that can disable subcharts.
@@ -100,11 +98,11 @@ func (c *Chart) Switches() []values.Path {
 			}
 			for condition := range strings.SplitSeq(d.Condition, ",") {
 				if condition = strings.TrimSpace(condition); condition != "" {
-					out = append(out, slices.Concat(at, tree.Path(strings.Split(condition, ".")...)))
+					out = append(out, slices.Concat(at, values.PathOf(strings.Split(condition, ".")...)))
 				}
 			}
 			for _, tag := range d.Tags {
-				out = append(out, tree.Path("tags", tag))
+				out = append(out, values.PathOf("tags", tag))
 			}
 			for _, sub := range c.Dependencies() {
 				if sub.Name() == d.Name && d.Alias != "" {

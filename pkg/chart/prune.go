@@ -8,8 +8,8 @@ import (
 
 	"helm.sh/helm/v3/pkg/chart"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // Helm spends most of its coalescing time copying values, and copies a chart's defaults several times. A subtree that
@@ -231,7 +231,7 @@ func (h stash) restoreCopy(value any) any {
 		}
 	case placeholder:
 		i, _ := strconv.Atoi(string(x)) // cannot fail: stash.add formatted this integer
-		return h.restoreCopy(deepcopy.Of(h[i]))
+		return h.restoreCopy(values.Copy(h[i]))
 	case json.Number:
 		number, _ := x.Float64() // withJSONNumbers has formatted a float64.
 		return number

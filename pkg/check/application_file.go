@@ -9,7 +9,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -53,7 +52,7 @@ func (r *run) checkApplication(a *applicationFile) []finding.Finding {
 	secrets := r.secretsOf(a)
 	list := slices.Concat(application(s), a.clusterFields(), credentials(s, secrets), r.otherRepo(s), r.missingFiles(s), r.misplaced(a))
 	if r.duplicated[a.path] { // the duplicate was already reported, so drop findings about metadata.name
-		list = slices.DeleteFunc(list, func(p placed) bool { return p.at.Compare(tree.Path("metadata", "name")) == 0 })
+		list = slices.DeleteFunc(list, func(p placed) bool { return p.at.Compare(values.PathOf("metadata", "name")) == 0 })
 	}
 	return slices.Concat(a.locate(list, s.name()), secrets, a.textFindings())
 }
@@ -131,19 +130,19 @@ func (a *applicationFile) whyInvalid(appName string) placed {
 	objectName, _ := metadata["name"].(string)
 	switch {
 	case a.object["items"] != nil:
-		return errorAt(tree.Path("kind"), RuleShape, "Application lists are not validated", "use one file per Application")
+		return errorAt(values.PathOf("kind"), RuleShape, "Application lists are not validated", "use one file per Application")
 	case kind != argocd.Kind:
-		return errorAt(tree.Path("kind"), RuleShape, fmt.Sprintf("unknown kind %q", kind), "set kind: "+argocd.Kind)
+		return errorAt(values.PathOf("kind"), RuleShape, fmt.Sprintf("unknown kind %q", kind), "set kind: "+argocd.Kind)
 	case version != argocd.APIVersion:
-		return errorAt(tree.Path("apiVersion"), RuleShape, fmt.Sprintf("unknown apiVersion %q", version), "set apiVersion: "+argocd.APIVersion)
+		return errorAt(values.PathOf("apiVersion"), RuleShape, fmt.Sprintf("unknown apiVersion %q", version), "set apiVersion: "+argocd.APIVersion)
 	case objectName == "":
-		return errorAt(tree.Path("metadata", "name"), RuleShape, "the Application has no name", "set it to match the file name")
+		return errorAt(values.PathOf("metadata", "name"), RuleShape, "the Application has no name", "set it to match the file name")
 	}
 	next := "restore the file from git"
 	if appName != "" { // Without a name, migrate would move all apps.
 		next = "regenerate it: kubectl apl migrate " + appName
 	}
-	return errorAt(tree.Path("spec"), RuleShape, "spec is missing or not a map", next)
+	return errorAt(values.PathOf("spec"), RuleShape, "spec is missing or not a map", next)
 }
 
 // textFindings reports extra documents, Argo CD's skip marker and duplicate keys.

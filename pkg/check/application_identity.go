@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -110,13 +109,13 @@ func (s *subject) namespace() []placed {
 	if s.Namespace() == argocd.Namespace {
 		return nil
 	}
-	return shape(tree.Path("metadata", "namespace"), fmt.Sprintf("the Application is not in namespace %s", argocd.Namespace),
+	return shape(values.PathOf("metadata", "namespace"), fmt.Sprintf("the Application is not in namespace %s", argocd.Namespace),
 		"set namespace: "+argocd.Namespace)
 }
 
 // identity checks that the name, the destination namespace and the release name all match the intended app.
 func (s *subject) identity() []placed {
-	atNamespace := tree.Path("spec", "destination", "namespace")
+	atNamespace := values.PathOf("spec", "destination", "namespace")
 	own, err := s.ID()
 	switch {
 	case !s.known && app.ID{Namespace: s.DestinationNamespace(), Release: "x"}.Validate() != nil:
@@ -134,7 +133,7 @@ func (s *subject) identity() []placed {
 		return shape(s.releaseAt(), fmt.Sprintf("release name %q does not match app %s", s.Release(), s.id),
 			"set releaseName: "+s.id.Release)
 	case s.Name() != s.id.Name():
-		return shape(tree.Path("metadata", "name"), fmt.Sprintf("the Application of %s must be named %s", s.id, s.id.Name()),
+		return shape(values.PathOf("metadata", "name"), fmt.Sprintf("the Application of %s must be named %s", s.id, s.id.Name()),
 			"set name: "+s.id.Name()+"; if the old name is live, retire it first: Argo CD creates a new Application")
 	}
 	return nil
@@ -148,9 +147,9 @@ func (s *subject) at(i int) values.Path {
 	case s.inline:
 		return inlineSource()
 	case i < 0:
-		return tree.Path("spec", "sources")
+		return values.PathOf("spec", "sources")
 	}
-	return tree.Path("spec", "sources").Index(i)
+	return values.PathOf("spec", "sources").Index(i)
 }
 
-func inlineSource() values.Path { return tree.Path("spec", "source") }
+func inlineSource() values.Path { return values.PathOf("spec", "source") }

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -16,7 +15,7 @@ func (s *subject) label() []placed {
 		return nil
 	}
 	want := argocd.OwnerLabel + ": " + argocd.LabelManaged
-	return shape(tree.Path("metadata", "labels", argocd.OwnerLabel), "missing label "+want+": not recognized as a platform app",
+	return shape(values.PathOf("metadata", "labels", argocd.OwnerLabel), "missing label "+want+": not recognized as a platform app",
 		"add the label "+want)
 }
 
@@ -26,7 +25,7 @@ func (s *subject) protection() []placed {
 	if s.inline {
 		return nil
 	}
-	at := tree.Path("metadata", "annotations", argocd.SyncOptionsAnnotation)
+	at := values.PathOf("metadata", "annotations", argocd.SyncOptionsAnnotation)
 	next := fmt.Sprintf("set %s: %s", argocd.SyncOptionsAnnotation, s.Protection())
 	var out []placed
 	against := ""
@@ -52,7 +51,7 @@ func (s *subject) finalizers() []placed {
 	known := []string{argocd.ResourcesFinalizer, argocd.ResourcesFinalizer + "/background", argocd.ResourcesFinalizer + "/foreground"}
 	const domain = "argocd.argoproj.io"
 	var out []placed
-	s.texts(tree.Path("metadata", "finalizers"), func(at values.Path, f string) {
+	s.texts(values.PathOf("metadata", "finalizers"), func(at values.Path, f string) {
 		if strings.Contains(f, domain) && !slices.Contains(known, f) && !argocd.HookFinalizer(f) {
 			out = append(out, shape(at, "unknown finalizer: it would block deletion of the Application",
 				"use "+argocd.ResourcesFinalizer+", or remove it")...)
@@ -63,7 +62,7 @@ func (s *subject) finalizers() []placed {
 
 // destination checks that the Application names exactly one cluster, the platform's own.
 func (s *subject) destination() []placed {
-	at := tree.Path("spec", "destination")
+	at := values.PathOf("spec", "destination")
 	server, name := s.text(at.Key("server")), s.text(at.Key("name"))
 	const next = "set server: " + argocd.InCluster
 	switch {
@@ -81,7 +80,7 @@ func (s *subject) destination() []placed {
 
 // project checks that spec.project is set, as the CRD requires. An empty string is valid and means the default project.
 func (s *subject) project() []placed {
-	at := tree.Path("spec", "project")
+	at := values.PathOf("spec", "project")
 	if v, _ := values.Lookup(s.Object(), at); v != nil {
 		return nil
 	}
@@ -91,7 +90,7 @@ func (s *subject) project() []placed {
 // syncPolicy warns about sync options that recreate the app's resources.
 func (s *subject) syncPolicy() []placed {
 	var out []placed
-	s.texts(tree.Path("spec", "syncPolicy", "syncOptions"), func(at values.Path, option string) {
+	s.texts(values.PathOf("spec", "syncPolicy", "syncOptions"), func(at values.Path, option string) {
 		if option == "Replace=true" || option == "Force=true" {
 			out = append(out, shape(at, option+" applies to all resources; Replace with Force recreates them on every sync",
 				"remove it, and annotate only the resource that needs it with "+argocd.SyncOptionsAnnotation)...)

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -19,7 +18,7 @@ func (r *run) misplaced(a *applicationFile) []placed {
 	if a.id == (app.ID{}) || a.path == layout.ApplicationFile(a.id) || r.duplicated[a.path] {
 		return nil
 	}
-	return shape(tree.Path("metadata", "name"), "the Application is in the wrong file", gitMove(a.path, layout.ApplicationFile(a.id)))
+	return shape(values.PathOf("metadata", "name"), "the Application is in the wrong file", gitMove(a.path, layout.ApplicationFile(a.id)))
 }
 
 // clusterFields warns about fields that the API server or a controller sets, because Argo CD would reapply them from
@@ -30,23 +29,23 @@ func (a *applicationFile) clusterFields() []placed {
 		out = append(out, asWarnings(shape(at, message, "remove it"))...)
 	}
 	for _, at := range []values.Path{
-		tree.Path("status"), tree.Path("operation"),
-		tree.Path("metadata", "creationTimestamp"), tree.Path("metadata", "deletionTimestamp"), tree.Path("metadata", "generation"), tree.Path("metadata", "managedFields"),
-		tree.Path("metadata", "ownerReferences"), tree.Path("metadata", "resourceVersion"), tree.Path("metadata", "selfLink"), tree.Path("metadata", "uid"),
+		values.PathOf("status"), values.PathOf("operation"),
+		values.PathOf("metadata", "creationTimestamp"), values.PathOf("metadata", "deletionTimestamp"), values.PathOf("metadata", "generation"), values.PathOf("metadata", "managedFields"),
+		values.PathOf("metadata", "ownerReferences"), values.PathOf("metadata", "resourceVersion"), values.PathOf("metadata", "selfLink"), values.PathOf("metadata", "uid"),
 	} {
 		if v, _ := values.Lookup(a.app.Object(), at); v != nil {
 			warn(at, "this field is set by the cluster and does not belong in git")
 		}
 	}
 	for _, key := range a.app.Records() {
-		warn(tree.Path("metadata", "annotations", key), "this annotation records live state and does not belong in git")
+		warn(values.PathOf("metadata", "annotations", key), "this annotation records live state and does not belong in git")
 	}
 	if hooks := a.app.HookFinalizers(); len(hooks) > 0 {
-		warn(tree.Path("metadata", "finalizers"), "Argo CD manages "+strings.Join(hooks, " and ")+" itself; every sync would add it back")
+		warn(values.PathOf("metadata", "finalizers"), "Argo CD manages "+strings.Join(hooks, " and ")+" itself; every sync would add it back")
 	}
 	paths := a.app.Annotation(argocd.RefreshPaths)
 	if want := appspec.WatchValueFiles(paths, a.id); a.id != (app.ID{}) && want != paths {
-		out = append(out, asWarnings(shape(tree.Path("metadata", "annotations", argocd.RefreshPaths),
+		out = append(out, asWarnings(shape(values.PathOf("metadata", "annotations", argocd.RefreshPaths),
 			"these paths omit the value files, so Argo CD may miss changes to them", "append "+strings.TrimPrefix(want, paths)))...)
 	}
 	return out

@@ -3,9 +3,9 @@ package check
 import (
 	"fmt"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // chartAndRefs returns the index of the chart's source, or -1, and the indexes of the sources that $values refers to.
@@ -29,7 +29,7 @@ func chartAndRefs(sources []argocd.Source) (chart int, refs []int) {
 
 // hydrator rejects spec.sourceHydrator, which takes precedence over all sources.
 func (s *subject) hydrator() []placed {
-	at := tree.Path("spec", "sourceHydrator")
+	at := values.PathOf("spec", "sourceHydrator")
 	spec, _ := s.Object()["spec"].(map[string]any)
 	if spec["sourceHydrator"] == nil {
 		return nil
@@ -49,7 +49,7 @@ func (s *subject) sourceFields() []placed {
 	case s.unusedSource:
 		return asWarnings(shape(inlineSource(), "spec.source is ignored because spec.sources is set", "remove spec.source"))
 	case s.sources == nil && !s.broken:
-		return shape(tree.Path("spec", "sources"), "the Application has no sources", "add the chart and the values repo")
+		return shape(values.PathOf("spec", "sources"), "the Application has no sources", "add the chart and the values repo")
 	}
 	return nil
 }

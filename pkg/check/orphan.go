@@ -3,11 +3,11 @@ package check
 import (
 	"context"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/enabled"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // checkOrphans reports Applications of apps that the platform does not install, and values without an Application.
@@ -39,7 +39,7 @@ func (r *run) checkOrphans(context.Context) error {
 		installed := gone == "" && (unreadable == nil || r.in.Registry != nil)
 		switch {
 		case u.application != nil && gone != "":
-			orphan := asWarnings([]placed{errorAt(tree.Path("metadata", "name"), RuleOrphanApplication, gone, next)})
+			orphan := asWarnings([]placed{errorAt(values.PathOf("metadata", "name"), RuleOrphanApplication, gone, next)})
 			r.found = append(r.found, u.application.locate(orphan, u.id.String())...)
 		case u.application == nil && (installed || !registered) && !r.has(layout.ApplicationFile(u.id)):
 			r.found = append(r.found, finding.Finding{Rule: RuleOrphanValues, Severity: finding.Warning, App: u.id.String(),

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -76,7 +75,7 @@ func (r *run) reportDuplicates(group []*declared, message func(first, d *declare
 	for _, d := range group {
 		if d != keep {
 			d.duplicate, r.duplicated[d.file] = true, true
-			r.ownedTwice(d, tree.Path("metadata", "name"), message(keep, d), "remove one of them from git", keep.file)
+			r.ownedTwice(d, values.PathOf("metadata", "name"), message(keep, d), "remove one of them from git", keep.file)
 		}
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -68,7 +67,7 @@ func (r *run) flagConflicts(apps *settings.Apps) (out []finding.Finding) {
 	cluster, _ := r.settingsDocument(appflags.ClusterFile) // settingsFile reports this file's errors
 	for _, name := range apps.Names() {
 		for _, flag := range settings.Flags(name) {
-			at := slices.Concat(tree.Path(name), flag)
+			at := slices.Concat(values.PathOf(name), flag)
 			value, _ := apps.Lookup(name, flag)
 			if conflict := appflags.FlagConflict(cluster, at, value); conflict != "" {
 				file, line, column := apps.Position(name, flag)
@@ -98,7 +97,7 @@ func (r *run) unknownApps(apps *settings.Apps) []finding.Finding {
 	add := func(severity finding.Severity, name string, path values.Path, message, next string) {
 		_, line, column := apps.Position(name, path)
 		out = append(out, finding.Finding{Severity: severity, App: name, File: layout.AppsFile, Line: line, Column: column,
-			Path: slices.Concat(tree.Path("apps", name), path).String(), Message: message, Next: next})
+			Path: slices.Concat(values.PathOf("apps", name), path).String(), Message: message, Next: next})
 	}
 	known, former, names := settings.Known(releases), settings.Former(), apps.Names()
 	for _, name := range names {

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -109,7 +108,7 @@ func (c *valueCheck) atChart(source argocd.Source) finding.Finding {
 func (c *valueCheck) atSource(source argocd.Source, keys ...string) finding.Finding {
 	a := c.unit.application
 	path, _ := values.ParsePath(source.At) // spec.source or spec.sources[N]
-	path = append(path, tree.Path(keys...)...)
+	path = append(path, values.PathOf(keys...)...)
 	f := finding.Finding{File: a.path, Path: path.String()}
 	f.Line, f.Column = a.position(path)
 	return f

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -51,7 +50,7 @@ const wrongKey = "check the name in the chart's values.yaml, or remove it"
 // keyHint suggests one of the known names for an unknown key.
 func keyHint(key string, value any, names []string) string {
 	for _, name := range names { // Helm's --set turns a key such as server.insecure into nested maps
-		if _, ok := values.Lookup(map[string]any{key: value}, tree.Path(strings.Split(name, ".")...)); ok {
+		if _, ok := values.Lookup(map[string]any{key: value}, values.PathOf(strings.Split(name, ".")...)); ok {
 			return fmt.Sprintf("write it as one key, %q; with --set, escape each dot as \\.", name)
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/jsonnum"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // Objects lists the objects of any kind in the server's preferred version, and otherwise works like the Applications
@@ -56,7 +56,7 @@ func itemsOf(body []byte, apiVersion, kindName string) ([]map[string]any, error)
 	var list struct {
 		Items []map[string]any `json:"items"`
 	}
-	if err := jsonnum.Decode(body, &list); err != nil {
+	if err := values.DecodeJSON(body, &list); err != nil {
 		return nil, errors.New("the response is not a resource list")
 	}
 	for i, item := range list.Items {

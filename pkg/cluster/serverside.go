@@ -11,7 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/jsonnum"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 type objectName struct{ apiVersion, kind, namespace, name string }
@@ -69,7 +69,7 @@ func (c *Client) Live(ctx context.Context, object map[string]any) (map[string]an
 }
 
 func decodeTree(what call, body []byte) (tree map[string]any, err error) {
-	if err := jsonnum.Decode(body, &tree); err != nil || tree == nil {
+	if err := values.DecodeJSON(body, &tree); err != nil || tree == nil {
 		return nil, fmt.Errorf("%s: the response is not an object", what)
 	}
 	return tree, nil

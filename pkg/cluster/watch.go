@@ -13,8 +13,8 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/watch"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/jsonnum"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 const (
@@ -103,7 +103,7 @@ func (c *Client) watchOnce(ctx context.Context, path, version string, change fun
 		return version, err
 	}
 	defer stream.Close()
-	decoder := jsonnum.NewDecoder(stream)
+	decoder := values.NewJSONDecoder(stream)
 	for {
 		var event struct {
 			Type   watch.EventType `json:"type"`

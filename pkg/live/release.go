@@ -8,7 +8,6 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/jsonnum"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -107,7 +106,7 @@ var exactVersion = regexp.MustCompile(`^v?[0-9]+\.[0-9]+\.[0-9]+([-+][0-9A-Za-z.
 // releaseValues returns a release's user-supplied values with exact numbers. JSON null yields no values.
 func releaseValues(release cluster.HelmRelease, id app.ID) (*values.Document, error) {
 	var tree map[string]any
-	if err := jsonnum.Decode(release.Config, &tree); err != nil {
+	if err := values.DecodeJSON(release.Config, &tree); err != nil {
 		return nil, fmt.Errorf("the values of Helm release %s are not a map", id)
 	}
 	return values.FromTree(fmt.Sprintf("Secret %s in namespace %s", release.Secret, id.Namespace), tree)

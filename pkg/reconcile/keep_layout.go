@@ -7,7 +7,6 @@ import (
 
 	"github.com/aymanbagabas/go-udiff"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
@@ -92,7 +91,7 @@ func deleteKey(text []byte, key values.Path) ([]byte, error) {
 	parent, _ := values.Lookup(doc.Values, key[:len(key)-1])
 	siblings, _ := parent.(map[string]any)
 	if len(siblings) == 1 && len(key) > 1 {
-		return values.Revise("", text, tree.Without(doc.Values, key))
+		return values.Revise("", text, values.Without(doc.Values, key))
 	}
 	return rawvalues.Remove(doc, text, key)
 }

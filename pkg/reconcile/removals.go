@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -56,7 +55,7 @@ func (f *follower) changeForms(ctx context.Context, choices overridestate.Choice
 	userValues := values.Merge(f.managed.Values, f.app.Custom.Values)
 	// A left-out key that has gained a chart default now needs a null.
 	for _, key := range choices.Removed() {
-		isInCustom := !treediff.IsAbsent(tree.At(f.app.Custom.Values, key))
+		isInCustom := !treediff.IsAbsent(values.At(f.app.Custom.Values, key))
 		if isInCustom || overridestate.FormFor(key, userValues, after.Effective) != overridestate.ByNull {
 			continue
 		}

@@ -12,7 +12,7 @@ import (
 
 	"github.com/santhosh-tekuri/jsonschema/v5"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/jsonnum"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 const (
@@ -107,7 +107,7 @@ func (s *Schema) olderDraft(m map[string]any, next string) string {
 
 // decode parses JSON as Helm does: numbers keep their digits, and trailing content is an error.
 func decode(data []byte) (any, error) {
-	d := jsonnum.NewDecoder(bytes.NewReader(data))
+	d := values.NewJSONDecoder(bytes.NewReader(data))
 	var doc any
 	if err := d.Decode(&doc); err != nil {
 		if errors.Is(err, io.EOF) {

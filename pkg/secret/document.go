@@ -9,7 +9,6 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/jsonnum"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -133,7 +132,7 @@ func parseDocuments(text string) (trees []any, comments string, err error) {
 		return trees, comments, err
 	}
 	// JSON may be indented with tabs, which YAML rejects.
-	decoder := jsonnum.NewDecoder(strings.NewReader(text))
+	decoder := values.NewJSONDecoder(strings.NewReader(text))
 	var tree any
 	if jsonErr := decoder.Decode(&tree); jsonErr != nil || decoder.More() {
 		return nil, "", err

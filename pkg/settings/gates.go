@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -94,7 +93,7 @@ type gateRow struct {
 
 // appFlag returns the flag apps.NAME.enabled, or apps.NAME.KEYS if keys are given.
 func appFlag(name string, keys ...string) Flag {
-	path := slices.Concat(tree.Path(name), tree.Path(keys...))
+	path := slices.Concat(values.PathOf(name), values.PathOf(keys...))
 	if len(keys) == 0 {
 		path = path.Key(enabledKey)
 	}

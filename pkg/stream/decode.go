@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/jsonnum"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
@@ -58,7 +57,7 @@ func (d Document) Decode() (map[string]any, error) {
 	if d.JSON {
 		// The YAML parser would round long numbers and reject some JSON escapes.
 		var object map[string]any
-		if err := jsonnum.Decode(d.Text, &object); err != nil {
+		if err := values.DecodeJSON(d.Text, &object); err != nil {
 			return nil, d.errorAt(d.Line, 1, "invalid JSON") // unreachable: Reader has validated it
 		}
 		return object, nil

@@ -4,8 +4,6 @@ import (
 	"encoding/json"
 	"maps"
 	"strconv"
-
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
 )
 
 // Merge merges the second map into the first, as `helm -f base -f over` does (the unexported mergeMaps in
@@ -29,7 +27,7 @@ func Merge(base, over map[string]any) map[string]any {
 // Plain returns a deep copy of values with numbers as float64, as templates see them. Pass such a copy to Helm's
 // library, which modifies its arguments.
 func Plain(values map[string]any) map[string]any {
-	return deepcopy.Converted(values, asFloat)
+	return CopyConverted(values, asFloat)
 }
 
 func asFloat(v any) any {

@@ -7,9 +7,6 @@ import (
 	"strings"
 
 	"helm.sh/helm/v3/pkg/strvals"
-
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/jsonnum"
 )
 
 // Assignment is one --set, --set-string or --set-json of Helm. Name uses the path syntax of Helm's strvals package.
@@ -46,7 +43,7 @@ func (a Assignment) apply(tree map[string]any) error {
 	switch {
 	case a.JSON: // Helm's ParseJSON would round long numbers, so it only finds the place.
 		return strvals.ParseIntoFile(a.Name+"=json", tree, func([]rune) (value any, err error) {
-			err = jsonnum.NewDecoder(strings.NewReader(a.Value)).Decode(&value)
+			err = NewJSONDecoder(strings.NewReader(a.Value)).Decode(&value)
 			return value, err
 		})
 	case a.String:
@@ -57,7 +54,7 @@ func (a Assignment) apply(tree map[string]any) error {
 
 // deepCopy also turns the int64 numbers of package strvals into those of a document.
 func deepCopy[T any](tree T) T {
-	return deepcopy.Converted(tree, func(v any) any {
+	return CopyConverted(tree, func(v any) any {
 		if whole, isWhole := v.(int64); isWhole {
 			return json.Number(strconv.FormatInt(whole, 10))
 		}

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/random"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -51,7 +50,7 @@ func (a App) custom() map[string]any {
 // Without returns the app's render input with the given keys removed from the values. A key that a.Below sets falls back
 // to its value there.
 func (a App) Without(keys ...values.Path) helmtemplate.Input {
-	a.Values = tree.Reset(a.Values, a.Below, keys)
+	a.Values = values.Reset(a.Values, a.Below, keys)
 	return a.Input
 }
 

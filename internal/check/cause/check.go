@@ -13,7 +13,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/podsecurity"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -156,7 +155,7 @@ func (c Checker) check(ctx context.Context, before *App, after App) (Result, err
 		result.Skip("the earlier state does not render", result.Checked)
 		result.Checked = 0
 		for i, p := range result.Problems {
-			result.Problems[i].New = tree.Differs(before.custom(), after.custom(), p.Key)
+			result.Problems[i].New = values.Differs(before.custom(), after.custom(), p.Key)
 		}
 	}
 	return result, ctx.Err()

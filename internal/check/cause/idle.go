@@ -8,8 +8,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/random"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -72,7 +70,7 @@ func (a App) MayBeUnused(ctx context.Context, keys []values.Path) []values.Path 
 	marked := map[string]any{}
 	for i, key := range keys {
 		value, _ := values.Lookup(a.Values, key)
-		edited := deepcopy.Converted(value, func(scalar any) any {
+		edited := values.CopyConverted(value, func(scalar any) any {
 			if text, isText := scalar.(string); isText && !strings.Contains(text, "\n") {
 				return text + mark(i)
 			}
@@ -129,7 +127,7 @@ func (a App) Cause(ctx context.Context, key values.Path) overridestate.IdleKey {
 			trialValue = ""
 		}
 		changed := a
-		changed.Values = tree.With(a.Values, suspect.Cause, trialValue)
+		changed.Values = values.With(a.Values, suspect.Cause, trialValue)
 		if changed.reads(ctx, key) {
 			return suspect
 		}

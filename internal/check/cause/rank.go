@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -58,7 +57,7 @@ func (s *search) resemblance(p Problem, leaf values.Path) int {
 	case v != nil && printsEqually(v, p.Value()):
 		score += sameValue
 	}
-	if s.before != nil && tree.Differs(s.before.custom(), s.after.custom(), leaf) {
+	if s.before != nil && values.Differs(s.before.custom(), s.after.custom(), leaf) {
 		score += changed
 	}
 	return score

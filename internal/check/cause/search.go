@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -106,13 +105,13 @@ func (s *search) reaches(ctx context.Context, key values.Path, problem int) bool
 }
 
 // try returns the app's problems with edited custom values, and whether the chart renders with them.
-func (s *search) try(ctx context.Context, edit tree.Edit) ([]Problem, bool) {
+func (s *search) try(ctx context.Context, edit values.Rewriter) ([]Problem, bool) {
 	if s.left == 0 {
 		return nil, false
 	}
 	s.left--
 	problems, err := s.vary(ctx, s.problems, func(a *App) {
-		a.Values = values.Merge(a.Below, tree.Rewrite(a.custom(), edit))
+		a.Values = values.Merge(a.Below, values.Rewrite(a.custom(), edit))
 	})
 	if errors.Is(err, limit.ErrLimit) { // Each further render can take as long.
 		s.left = 0

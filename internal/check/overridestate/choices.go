@@ -9,7 +9,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -59,7 +58,7 @@ func (c Choices) Decides(key values.Path) bool {
 // Answers reports whether the user has already decided about key: either the key follows the platform, or it is kept whole
 // for the value that it has in managed.
 func (c Choices) Answers(key values.Path, managed map[string]any) bool {
-	return c.Follows(key) || c.keep[key.String()] == digestOf(tree.At(managed, key))
+	return c.Follows(key) || c.keep[key.String()] == digestOf(values.At(managed, key))
 }
 
 // Following returns a copy of c in which key follows the platform. It records the difference from managed to override as the
@@ -118,7 +117,7 @@ func (c Choices) Without(key values.Path) Choices {
 func (c Choices) For(custom map[string]any) Choices {
 	// Setting a scalar ends the removal of a key. A map or a list does not: the user may want it in place of the platform's.
 	for _, key := range c.Removed() {
-		value := tree.At(custom, key)
+		value := values.At(custom, key)
 		_, isMap := value.(map[string]any)
 		isScalar := !isMap && !IsMergeable(value)
 		if isScalar && !treediff.IsAbsent(value) {
@@ -126,13 +125,13 @@ func (c Choices) For(custom map[string]any) Choices {
 		}
 	}
 	for key := range c.follow {
-		if !c.CanFollow(keyOf(key), tree.At(custom, keyOf(key))) {
+		if !c.CanFollow(keyOf(key), values.At(custom, keyOf(key))) {
 			c = c.Without(keyOf(key))
 		}
 	}
 	// Only a key with an override can be kept.
 	for key := range c.keep {
-		if treediff.IsAbsent(tree.At(custom, keyOf(key))) {
+		if treediff.IsAbsent(values.At(custom, keyOf(key))) {
 			c = c.Without(keyOf(key))
 		}
 	}

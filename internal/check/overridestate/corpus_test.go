@@ -15,7 +15,6 @@ import (
 	gocmp "github.com/google/go-cmp/cmp"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
@@ -55,7 +54,7 @@ func TestRealChanges(t *testing.T) {
 			want, hasPlace := edit.make(platform)
 			outcome := "as by hand"
 			if got.State == overridestate.Conflict {
-				merged, _ := s.app().Merge(t.Context(), key(), tree.At(s.managed, key()))
+				merged, _ := s.app().Merge(t.Context(), key(), values.At(s.managed, key()))
 				outcome = "conflict: the platform " + string(merged.Conflicts[0].Cause)
 			}
 			counts[edit.kind+", "+outcome]++

@@ -8,7 +8,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
@@ -83,7 +82,7 @@ func DescribeConflict(key values.Path, c treediff.Conflict, maskPath func(values
 func (j *judge) masked(key values.Path, versions ...any) (hidden []any, masker *mask.Masker) {
 	var trees []map[string]any
 	for _, value := range slices.DeleteFunc(slices.Clone(versions), treediff.IsAbsent) {
-		trees = append(trees, tree.Nested(key, value))
+		trees = append(trees, values.Nested(key, value))
 	}
 	masker = j.masker().For(trees...)
 	for _, value := range versions {

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -23,7 +22,7 @@ type foundEdits struct {
 // made by hand since. It reads the history only if the recorded choices do not explain the override. This is the only place
 // that derives edits from an override. The only error is ErrNoHistory.
 func (a App) edits(ctx context.Context, key values.Path) (foundEdits, error) {
-	managed := a.Choices.atMirrors(key, tree.At(a.Managed.Values, key))
+	managed := a.Choices.atMirrors(key, values.At(a.Managed.Values, key))
 	l := a.lineageOf(key)
 	if l.editsReproduceOverride(managed) {
 		return foundEdits{edits: l.recordedEdits, base: managed}, nil
@@ -73,7 +72,7 @@ type lineage struct {
 }
 
 func (a App) lineageOf(key values.Path) *lineage {
-	l := &lineage{override: tree.At(a.Custom.Values, key), keptDigest: a.Choices.keep[key.String()]}
+	l := &lineage{override: values.At(a.Custom.Values, key), keptDigest: a.Choices.keep[key.String()]}
 	l.recordedEdits, l.isFollowed = a.Choices.follow[key.String()]
 	return l
 }

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -69,7 +68,7 @@ type Merged struct {
 // Merge finds the user's edits in the override of key, and applies them to the given managed value.
 // The only error is ErrNoHistory. The result is still usable then, but it has only the edits recorded in overrides.yaml.
 func (a App) Merge(ctx context.Context, key values.Path, managed any) (Merged, error) {
-	override := tree.At(a.Custom.Values, key)
+	override := values.At(a.Custom.Values, key)
 	managed = a.Choices.atMirrors(key, managed)
 	if a.Choices.HasMirrors(key) && !IsMergeable(override) {
 		return a.mergeImage(ctx, key, managed)
@@ -162,7 +161,7 @@ func (m Merged) Settled(edited any) (value any, isAnswer bool) {
 func (a App) Follow(ctx context.Context, managed map[string]any) (updates []values.Leaf, choices Choices) {
 	choices = a.Choices.For(a.Custom.Values)
 	for _, key := range choices.Followed() {
-		m, err := a.Merge(ctx, key, tree.At(managed, key))
+		m, err := a.Merge(ctx, key, values.At(managed, key))
 		if err != nil { // An edit by hand is not lost: the next run finds it again.
 			continue
 		}
@@ -174,7 +173,7 @@ func (a App) Follow(ctx context.Context, managed map[string]any) (updates []valu
 			continue
 		}
 		choices = choices.Recording(key, m)
-		if !same(m.Value, tree.At(a.Custom.Values, key)) {
+		if !same(m.Value, values.At(a.Custom.Values, key)) {
 			updates = append(updates, values.Leaf{Path: key, Value: m.Value})
 		}
 	}
@@ -188,11 +187,11 @@ func Rewrite(file string, text []byte, updates ...values.Leaf) ([]byte, error) {
 		if err != nil {
 			return nil, err
 		}
-		if IsMergeable(tree.At(doc.Values, update.Path)) {
-			blanked := tree.With(doc.Values, update.Path, "")
+		if IsMergeable(values.At(doc.Values, update.Path)) {
+			blanked := values.With(doc.Values, update.Path, "")
 			text = withoutPlainValue(doc, text, blanked)
 		}
-		updated := tree.With(doc.Values, update.Path, update.Value)
+		updated := values.With(doc.Values, update.Path, update.Value)
 		text, err = values.Revise(file, text, updated)
 		if err != nil {
 			return nil, err

@@ -12,7 +12,6 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -42,9 +41,9 @@ func at(value any) map[string]any {
 func follow(managed, override any) *site {
 	const others = "# Mine\nreplicas:   '2' # more readers\nserver:\n  port: 0x50\n"
 	return &site{
-		managed: at(managed), versions: []overridestate.Version{{Managed: tree.At(at(managed), key()), Override: override}},
+		managed: at(managed), versions: []overridestate.Version{{Managed: values.At(at(managed), key()), Override: override}},
 		custom:  fixture.Must(overridestate.Rewrite("custom", []byte(others), values.Leaf{Path: key(), Value: override})),
-		choices: fixture.Must(overridestate.Choices{}.Following(key(), tree.At(at(managed), key()), override).Text()),
+		choices: fixture.Must(overridestate.Choices{}.Following(key(), values.At(at(managed), key()), override).Text()),
 	}
 }
 
@@ -70,7 +69,7 @@ func (s *site) reconcile(managed any) overridestate.Override {
 	s.custom = fixture.Must(overridestate.Rewrite("custom", s.custom, updates...))
 	s.choices = fixture.Must(choices.Update(a.Choices, s.choices))
 	s.managed = at(managed)
-	written := overridestate.Version{Managed: tree.At(s.managed, key()), Override: tree.At(s.app().Custom.Values, key())}
+	written := overridestate.Version{Managed: values.At(s.managed, key()), Override: values.At(s.app().Custom.Values, key())}
 	s.versions = slices.Concat([]overridestate.Version{written}, s.versions)
 	all := s.app().Overrides(context.Background(), secret.New())
 	return all[slices.IndexFunc(all, func(o overridestate.Override) bool { return o.Path.Compare(key()) == 0 })]

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -39,11 +38,11 @@ func (a App) hold(ctx context.Context, key values.Path, m Merged, managed map[st
 	if same(value, m.override) {
 		return nil, nil, false
 	}
-	after := a.Updated(&values.Document{Values: managed}, &values.Document{Values: tree.With(a.Custom.Values, key, value)})
+	after := a.Updated(&values.Document{Values: managed}, &values.Document{Values: values.With(a.Custom.Values, key, value)})
 	// An edit by hand is recorded if it can be. One that changes what has arrived during the conflict fits no managed value.
 	for _, edits := range [][]treediff.Edit{m.edits, a.Choices.follow[key.String()]} {
 		after.Choices = a.Choices.withEdits(key, edits)
-		again, err := after.Merge(ctx, key, tree.At(managed, key))
+		again, err := after.Merge(ctx, key, values.At(managed, key))
 		keepsConflict := err == nil && len(again.Conflicts) > 0 && again.Has(treediff.Undone) == m.Has(treediff.Undone)
 		if keepsConflict && reflect.DeepEqual(again.edits, m.edits) {
 			return value, edits, true
@@ -68,8 +67,8 @@ type updatedPast struct {
 // Origin implements Past. An override that the commit changes is written for the commit's managed value.
 func (p updatedPast) Origin(ctx context.Context, key values.Path, override any) Origin {
 	origin := p.Past.Origin(ctx, key, override)
-	if !same(override, tree.At(p.customBefore, key)) {
-		origin.Managed = tree.At(p.managed, key)
+	if !same(override, values.At(p.customBefore, key)) {
+		origin.Managed = values.At(p.managed, key)
 	}
 	return origin
 }

@@ -7,7 +7,6 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -75,7 +74,7 @@ type keyState struct {
 }
 
 func (a App) key(key values.Path) keyState {
-	return keyState{app: a, key: key, override: tree.At(a.Custom.Values, key)}
+	return keyState{app: a, key: key, override: values.At(a.Custom.Values, key)}
 }
 
 func (k keyState) follows() bool { return k.app.Choices.Follows(k.key) }
@@ -163,7 +162,7 @@ func Invert(before, after, today any) (value any, overwrites bool) {
 // It returns ErrChangedSince if the commit's change cannot be separated from later changes.
 func (v Inversion) invertEdits(ctx context.Context, before, after, today keyState) (Restored, error) {
 	key := today.key
-	managed := tree.At(omitted.Computed(v.Today.Managed), key)
+	managed := values.At(omitted.Computed(v.Today.Managed), key)
 	// If the platform sets no value and either override is a list, start from an empty list.
 	managed = baseFor(managed, before.override)
 	managed = baseFor(managed, after.override)

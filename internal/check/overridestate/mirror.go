@@ -6,7 +6,6 @@ import (
 	"iter"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -88,8 +87,8 @@ func (a App) versionsAtMirrors(key values.Path, versions iter.Seq[Version]) iter
 // isChosenImage reports whether a person has replaced the one-line override of a key that has mirrors, as for another tag.
 // That ends following. Without the history, it reports true for an outdated override too, and returns ErrNoHistory.
 func (a App) isChosenImage(ctx context.Context, key values.Path) (bool, error) {
-	override := tree.At(a.Custom.Values, key)
-	if IsMergeable(override) || same(override, a.Choices.atMirrors(key, tree.At(a.Managed.Values, key))) {
+	override := values.At(a.Custom.Values, key)
+	if IsMergeable(override) || same(override, a.Choices.atMirrors(key, values.At(a.Managed.Values, key))) {
 		return false, nil
 	}
 	origin := a.origin(ctx, key, override)
@@ -115,7 +114,7 @@ func (a App) isChosenImage(ctx context.Context, key values.Path) (bool, error) {
 
 // mergeImage is Merge for a one-line override, whose only edit is its mirrors. They are applied to the managed value already.
 func (a App) mergeImage(ctx context.Context, key values.Path, managed any) (Merged, error) {
-	override := tree.At(a.Custom.Values, key)
+	override := values.At(a.Custom.Values, key)
 	m := Merged{Value: override, Managed: managed, Base: override, Last: override, override: override}
 	if isUnset(managed) && a.followsDefault(ctx, values.Leaf{Path: key, Value: override}) {
 		m.mirrors = a.Choices.mirror[key.String()]
@@ -139,7 +138,7 @@ func (a App) mergeImage(ctx context.Context, key values.Path, managed any) (Merg
 
 // followsPlatform reports whether a key is followed, and its override is one that can follow.
 func (a App) followsPlatform(ctx context.Context, key values.Path) bool {
-	if !a.Choices.CanFollow(key, tree.At(a.Custom.Values, key)) || !a.Choices.Follows(key) {
+	if !a.Choices.CanFollow(key, values.At(a.Custom.Values, key)) || !a.Choices.Follows(key) {
 		return false
 	}
 	isChosen, _ := a.isChosenImage(ctx, key) // Such an override gets the state of any other.

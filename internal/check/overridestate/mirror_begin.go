@@ -6,7 +6,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -18,7 +17,7 @@ func (a App) Mirror(ctx context.Context, before App, typed workload.Mirrors, cha
 	choices = a.Choices
 	for _, leaf := range values.Leaves(a.Custom.Values, nil) {
 		key := leaf.Path
-		managed := tree.At(a.Managed.Values, key)
+		managed := values.At(a.Managed.Values, key)
 		_, isKept := a.Choices.keep[key.String()]
 		if isKept || !slices.ContainsFunc(imagesIn(key, leaf.Value), typed.Holds) {
 			continue
@@ -55,7 +54,7 @@ func (a App) withMirrorsAsEdit(ctx context.Context, before App, leaf values.Leaf
 	m := Merged{Last: leaf.Value}
 	if hasEdits {
 		var err error
-		m, err = a.Merge(ctx, key, tree.At(a.Managed.Values, key))
+		m, err = a.Merge(ctx, key, values.At(a.Managed.Values, key))
 		if err != nil || m.Has(treediff.Undone) {
 			return m, false
 		}
@@ -81,10 +80,10 @@ func (a App) withMirrorsAsEdit(ctx context.Context, before App, leaf values.Leaf
 // called on the app before the edit. It returns treediff.Absent if the edit has started from a value of the owner.
 func (a App) platformValueOf(ctx context.Context, edited values.Leaf) any {
 	key := edited.Path
-	old := tree.At(a.Custom.Values, key)
+	old := values.At(a.Custom.Values, key)
 	switch {
 	case treediff.IsAbsent(old):
-		return tree.At(a.Managed.Values, key)
+		return values.At(a.Managed.Values, key)
 	case a.followsPlatform(ctx, key):
 		return old
 	case same(old, edited.Value) && !a.Choices.HasMirrors(key): // An older release has pinned it.

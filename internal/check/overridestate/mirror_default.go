@@ -7,7 +7,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -20,7 +19,7 @@ import (
 func (a App) followsDefault(ctx context.Context, leaf values.Leaf) bool {
 	_, isText := leaf.Value.(string)
 	isImageAtMirror := isText && !IsMergeable(leaf.Value) && a.Choices.HasMirrors(leaf.Path)
-	if !isImageAtMirror || !isUnset(tree.At(a.Managed.Values, leaf.Path)) {
+	if !isImageAtMirror || !isUnset(values.At(a.Managed.Values, leaf.Path)) {
 		return false
 	}
 	return isUnset(a.Past.Origin(ctx, leaf.Path, leaf.Value).Managed)
@@ -29,7 +28,7 @@ func (a App) followsDefault(ctx context.Context, leaf values.Leaf) bool {
 // FollowingDefaults returns the overrides that follow an image of the chart's defaults to a mirror.
 func (a App) FollowingDefaults(ctx context.Context) (overrides []values.Leaf) {
 	for _, key := range a.Choices.Followed() {
-		if leaf := (values.Leaf{Path: key, Value: tree.At(a.Custom.Values, key)}); a.followsDefault(ctx, leaf) {
+		if leaf := (values.Leaf{Path: key, Value: values.At(a.Custom.Values, key)}); a.followsDefault(ctx, leaf) {
 			overrides = append(overrides, leaf)
 		}
 	}
@@ -62,7 +61,7 @@ func (a App) BehindDefaults(ctx context.Context, defaults map[string]any, detect
 
 // defaultAtMirrors returns the default of a key with the key's mirrors applied, and reports whether that is one image.
 func (a App) defaultAtMirrors(key values.Path, defaults map[string]any) (image string, isImage bool) {
-	image, _ = a.Choices.atMirrors(key, tree.At(defaults, key)).(string)
+	image, _ = a.Choices.atMirrors(key, values.At(defaults, key)).(string)
 	return image, !IsMergeable(image) && imagesIn(key, image) != nil
 }
 

@@ -9,7 +9,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -68,7 +67,7 @@ type Change struct {
 // Origin implements Past. If the change leaves the override as it was, its age is unknown, so the origin is not exact.
 // Otherwise the change itself is the origin, unless c.History knows the exact origin of a list or a multi-line text.
 func (c Change) Origin(ctx context.Context, key values.Path, override any) Origin {
-	before := Version{Managed: tree.At(c.ManagedBefore, key), Override: tree.At(c.CustomBefore, key)}
+	before := Version{Managed: values.At(c.ManagedBefore, key), Override: values.At(c.CustomBefore, key)}
 	if same(before.Override, override) {
 		return Origin{Managed: before.Managed}
 	}
@@ -77,7 +76,7 @@ func (c Change) Origin(ctx context.Context, key values.Path, override any) Origi
 			return origin
 		}
 	}
-	return Origin{Managed: tree.At(c.Managed, key), IsExact: true, Older: slices.Values([]Version{before})}
+	return Origin{Managed: values.At(c.Managed, key), IsExact: true, Older: slices.Values([]Version{before})}
 }
 
 // History is the past of one app in git. It is not safe for concurrent use.
@@ -98,7 +97,7 @@ func NewHistory(log *filelog.Log, id app.ID, major helmversion.Major, managed ma
 // Origin implements Past. It finds the commit that wrote the override, and returns the managed value at that commit.
 // If the override is not committed, or the history cannot be read, it returns the managed value of the work tree.
 func (h *History) Origin(ctx context.Context, key values.Path, override any) Origin {
-	today := Origin{Managed: tree.At(h.workTree, key)}
+	today := Origin{Managed: values.At(h.workTree, key)}
 	if h.log == nil {
 		return today
 	}
@@ -297,5 +296,5 @@ func (h *History) valueAt(commit, file string, key values.Path) (any, error) {
 		parsed = doc.Values
 		h.parsed[version] = parsed
 	}
-	return tree.At(parsed, key), nil
+	return values.At(parsed, key), nil
 }

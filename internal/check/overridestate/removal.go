@@ -6,7 +6,6 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -37,13 +36,13 @@ func FormFor(key values.Path, user map[string]any, effective func(map[string]any
 		if err != nil {
 			return err
 		}
-		return tree.At(coalesced, key)
+		return values.At(coalesced, key)
 	}
-	withoutKey := seen(tree.Without(user, key))
+	withoutKey := seen(values.Without(user, key))
 	switch {
 	case treediff.IsAbsent(withoutKey):
 		return ByOmission
-	case treediff.IsAbsent(seen(tree.With(user, key, nil))):
+	case treediff.IsAbsent(seen(values.With(user, key, nil))):
 		return ByNull
 	case withoutKey == nil: // The chart's own default is null.
 		return ByOmission
@@ -134,7 +133,7 @@ func (c Choices) splitRemoved(allValues map[string]any) (remaining map[string]an
 	for _, key := range c.Removed() {
 		if value, isSet := values.Lookup(remaining, key); isSet {
 			removed = append(removed, values.Leaf{Path: key, Value: value})
-			remaining = tree.Without(remaining, key)
+			remaining = values.Without(remaining, key)
 		}
 	}
 	return remaining, removed
@@ -192,11 +191,11 @@ func (j *judge) removal(key values.Path) Override {
 	shown := j.shownKey(values.Leaf{Path: key})
 	o := Override{State: Conflict, Severity: finding.Warning, Next: j.command("--remove", shown) + ", or --unset"}
 	switch {
-	case !treediff.IsAbsent(tree.At(j.Managed.Values, key)):
+	case !treediff.IsAbsent(values.At(j.Managed.Values, key)):
 		o.Why = "the key is not removed, because the managed file still has it: reconcile has not run"
-	case j.Chart != nil && !isUnset(tree.At(j.Chart.Without(), key)): // Without gives the values without the overrides.
+	case j.Chart != nil && !isUnset(values.At(j.Chart.Without(), key)): // Without gives the values without the overrides.
 		o.Why = "the key is not removed, because the chart now has a default for it"
-	case treediff.IsAbsent(tree.At(omitted.Computed(j.Managed), key)):
+	case treediff.IsAbsent(values.At(omitted.Computed(j.Managed), key)):
 		return Override{State: Redundant, Why: "the platform does not set the removed key today", Next: j.command("--unset", shown)}
 	default:
 		return j.unlessChartIsMissing(Override{State: OK})

@@ -6,7 +6,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/severity"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -64,7 +63,7 @@ func (a App) NewlyReverted(before App, settings *config.Config, detector *secret
 		findings = append(findings, j.finding(o))
 	}
 	for _, leaf := range values.Leaves(a.Custom.Values, nil) {
-		old := tree.At(before.Custom.Values, leaf.Path)
+		old := values.At(before.Custom.Values, leaf.Path)
 		check(Override{Leaf: leaf}, !same(old, leaf.Value))
 	}
 	for _, key := range omitted.Keys(a.Managed.Text()) {

@@ -8,7 +8,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
@@ -155,7 +154,7 @@ func (j *judge) state(ctx context.Context, leaf values.Leaf) Override {
 	if j.followsPlatform(ctx, key) {
 		return j.followed(ctx, leaf)
 	}
-	managed := tree.At(j.Managed.Values, key)
+	managed := values.At(j.Managed.Values, key)
 	keptDigest, isKept := j.Choices.keep[key.String()]
 	if keptDigest == digestOf(managed) { // The managed value has not changed since the user ran --keep.
 		return j.unlessChartIsMissing(Override{State: OK, Why: "it is kept whole"})
@@ -209,7 +208,7 @@ func (j *judge) withoutHistory(leaf values.Leaf) Override {
 
 // isListOrTextOverManaged reports whether an override is a list or a multi-line text for a key that the platform sets too.
 func (a App) isListOrTextOverManaged(leaf values.Leaf) bool {
-	managed := tree.At(a.Managed.Values, leaf.Path)
+	managed := values.At(a.Managed.Values, leaf.Path)
 	return IsMergeable(leaf.Value) && !treediff.IsAbsent(managed)
 }
 
@@ -235,11 +234,11 @@ func (j *judge) dead(key values.Path) (Override, bool) {
 // default. If so, it also returns the state Redundant.
 func (j *judge) redundant(leaf values.Leaf) (Override, bool) {
 	o := Override{State: Redundant, Why: "it repeats the managed value"}
-	below := tree.At(j.Managed.Values, leaf.Path)
+	below := values.At(j.Managed.Values, leaf.Path)
 	mayRepeatDefault := j.Chart != nil && leaf.Value != nil // A null deletes a default, even one that is null.
 	if treediff.IsAbsent(below) && mayRepeatDefault {
 		withoutOverrides := j.Chart.Without()
-		below = tree.At(withoutOverrides, leaf.Path)
+		below = values.At(withoutOverrides, leaf.Path)
 		o.Why = "it repeats the chart's default"
 		o.Severity = finding.Info // Only this case is reported. The rule shadowed-managed covers a repeated managed value.
 	}
@@ -253,7 +252,7 @@ func (j *judge) redundant(leaf values.Leaf) (Override, bool) {
 // followed returns the state of an override that follows the platform. The state is Following if the user's edits, applied
 // to today's managed value, give the override. Otherwise it is Conflict, or Unknown if the history is missing.
 func (j *judge) followed(ctx context.Context, leaf values.Leaf) Override {
-	m, err := j.Merge(ctx, leaf.Path, tree.At(j.Managed.Values, leaf.Path))
+	m, err := j.Merge(ctx, leaf.Path, values.At(j.Managed.Values, leaf.Path))
 	shown := j.shownKey(leaf)
 	o := Override{State: Conflict, Severity: finding.Warning}
 	switch {
@@ -330,9 +329,9 @@ func (j *judge) finding(o Override) finding.Finding {
 func (a App) HiddenDefaults(before, after map[string]any, detector *secret.Detector) (findings []finding.Finding) {
 	j := a.newJudge(detector)
 	for _, leaf := range values.Leaves(a.Custom.Values, nil) {
-		old, now := tree.At(before, leaf.Path), tree.At(after, leaf.Path)
+		old, now := values.At(before, leaf.Path), values.At(after, leaf.Path)
 		_, isMap := leaf.Value.(map[string]any)
-		replacesDefault := !isMap && treediff.IsAbsent(tree.At(a.Managed.Values, leaf.Path))
+		replacesDefault := !isMap && treediff.IsAbsent(values.At(a.Managed.Values, leaf.Path))
 		isHidden := replacesDefault && !same(now, leaf.Value) && !isSameImage(leaf, now)
 		bothHaveDefault := !treediff.IsAbsent(old) && !treediff.IsAbsent(now)
 		defaultChanges := bothHaveDefault && !same(old, now)

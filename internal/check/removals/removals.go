@@ -12,7 +12,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/livefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -62,7 +61,7 @@ func between(earlier, later []manifest.Text) (found livefields.Removals) {
 }
 
 func changes(before, after map[string]any) []treediff.Change {
-	return treediff.Changes(deepcopy.WithoutNulls(before), deepcopy.WithoutNulls(after))
+	return treediff.Changes(values.WithoutNulls(before), values.WithoutNulls(after))
 }
 
 // isRemoval reports whether a change can take a field or an item away. An apply replaces a list of scalars, such as args, as a

@@ -9,7 +9,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -116,7 +115,7 @@ func ChangedImages(before, after object) (changes []ImageChange) {
 
 // unreadVariables notes each workload that takes variables from a changed ConfigMap with envFrom, and does not restart.
 func (s *syncing) unreadVariables(e Edit, edits []Edit) (notes []Note) {
-	if e.ID.Kind != "ConfigMap" || !tree.Differs(e.Before.Tree, e.After.Tree, values.Path{}.Key("data")) {
+	if e.ID.Kind != "ConfigMap" || !values.Differs(e.Before.Tree, e.After.Tree, values.Path{}.Key("data")) {
 		return nil
 	}
 	for _, o := range s.objectsBeside(e.ID, "envFrom") {

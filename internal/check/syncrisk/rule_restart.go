@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -46,6 +45,6 @@ func (c change) changes(field values.Path) bool {
 	isTouched := slices.ContainsFunc(c.differences, func(d manifest.Difference) bool {
 		return d.Path.HasPrefix(field) || field.HasPrefix(d.Path)
 	})
-	staysEmpty := tree.IsEmpty(tree.At(c.before.Tree, field)) && tree.IsEmpty(tree.At(c.after.Tree, field))
-	return isTouched && !staysEmpty && tree.Differs(c.before.Tree, c.after.Tree, field)
+	staysEmpty := values.IsEmpty(values.At(c.before.Tree, field)) && values.IsEmpty(values.At(c.after.Tree, field))
+	return isTouched && !staysEmpty && values.Differs(c.before.Tree, c.after.Tree, field)
 }

@@ -9,7 +9,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -66,7 +65,7 @@ func unreadAmong(ctx context.Context, app cause.App, defaults object, unknown []
 
 // adviceFor suggests a similar key of the defaults for an unknown one.
 func adviceFor(key values.Path, defaults object) string {
-	siblings := kubefields.NestedMap(tree.At(defaults, key[:len(key)-1]))
+	siblings := kubefields.NestedMap(values.At(defaults, key[:len(key)-1]))
 	suggestion := strings.TrimPrefix(phrase.Suggest(key[len(key)-1].Key, values.Keys(siblings, nil)), "; ")
 	return cmp.Or(suggestion, "check its spelling and indentation")
 }

@@ -3,13 +3,12 @@ package livefields
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/managedfields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // comparison compares the versions of an object with the live one, as diff --manifests does.
@@ -27,7 +26,7 @@ func (c comparison) missing(before, after map[string]any) (missing []Missing, er
 	if err != nil {
 		return nil, err
 	}
-	edits := treediff.Changes(deepcopy.WithoutNulls(before), deepcopy.WithoutNulls(after))
+	edits := treediff.Changes(values.WithoutNulls(before), values.WithoutNulls(after))
 	for _, d := range drift {
 		if slices.ContainsFunc(edits, func(edit treediff.Change) bool { return concerns(d, edit) }) {
 			missing = append(missing, Missing{Object: c.left.ID, Field: d.Path, Managers: namesOf(ownersOf(c.live, d.Path))})
@@ -48,7 +47,7 @@ func (c comparison) missing(before, after map[string]any) (missing []Missing, er
 		isRemoved := treediff.IsAbsent(treediff.At(after, field))
 		// If the live value differs from the earlier manifest too, it is not a leftover of that manifest.
 		hasNewValue := slices.ContainsFunc(driftFromBefore, func(d treediff.Change) bool { return overlap(d.Path, field) })
-		isGone := tree.IsEmpty(treediff.At(now, field)) || hasNewValue
+		isGone := values.IsEmpty(treediff.At(now, field)) || hasNewValue
 		if !isRemoved || isGone || IsReplicas(field) {
 			continue
 		}
@@ -69,7 +68,7 @@ func (c comparison) drift(rendered map[string]any) (now map[string]any, changes 
 	if err != nil {
 		return nil, nil, err
 	}
-	isNoChange := func(d treediff.Change) bool { return tree.IsEmpty(d.Before) && tree.IsEmpty(d.After) }
+	isNoChange := func(d treediff.Change) bool { return values.IsEmpty(d.Before) && values.IsEmpty(d.After) }
 	return now, slices.DeleteFunc(treediff.Changes(now, synced), isNoChange), nil
 }
 
@@ -93,14 +92,14 @@ func concerns(drift, edit treediff.Change) bool {
 	if !overlap(drift.Path, edit.Path) {
 		return false
 	}
-	if !tree.IsEmpty(drift.After) {
+	if !values.IsEmpty(drift.After) {
 		return true
 	}
 	// Only the live object has the field, so it may be a default. It counts only if the edit has removed it.
 	isEditInList := len(beforeIndex(edit.Path)) < len(edit.Path)
 	// Removing a list item moves the next one to its index. So a difference below that index belongs to another item.
 	isInOtherItem := isEditInList && len(drift.Path) > len(edit.Path)
-	return tree.IsEmpty(edit.After) && !isInOtherItem
+	return values.IsEmpty(edit.After) && !isInOtherItem
 }
 
 // overlap reports whether two paths are equal, or one lies below the other. It compares the paths only up to their first

@@ -10,7 +10,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/managedfields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
@@ -35,7 +34,7 @@ func (c comparison) removed(before, after map[string]any) []field {
 
 // isHarmless reports whether nobody has to know that a removed field has stayed. That is so for the replicas, which a chart
 // leaves out for an autoscaler, and for an empty map or list.
-func (f field) isHarmless() bool { return IsReplicas(f.path) || tree.IsEmpty(f.live) }
+func (f field) isHarmless() bool { return IsReplicas(f.path) || values.IsEmpty(f.live) }
 
 // Patcher patches live objects. cluster.Client implements it.
 type Patcher interface {

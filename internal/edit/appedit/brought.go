@@ -5,7 +5,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/severity"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -58,7 +57,7 @@ func (e *EditResult) changes(key values.Path) bool {
 	if key == nil || before == nil || after == nil {
 		return true
 	}
-	return tree.Differs(before.Values, after.Values, key)
+	return values.Differs(before.Values, after.Values, key)
 }
 
 // ignoredFields returns a warning for each app in which a sync keeps the live value of a changed field.

@@ -10,7 +10,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
@@ -102,9 +101,9 @@ func valueText(ctx context.Context, a App, path treediff.Path) ([]byte, error) {
 	base, yours, platforms := layers.Effective, layers.Effective, layers.Effective
 	for _, c := range conflicts {
 		// The three versions of the value: the common ancestor, the user's, and the platform's current one.
-		base = tree.With(base, c.key, c.Base)
-		yours = tree.With(yours, c.key, c.Last)
-		platforms = tree.With(platforms, c.key, c.Managed)
+		base = values.With(base, c.key, c.Base)
+		yours = values.With(yours, c.key, c.Last)
+		platforms = values.With(platforms, c.key, c.Managed)
 	}
 	var sides []string
 	for _, side := range []map[string]any{base, yours, platforms} {
@@ -142,7 +141,7 @@ func editFromSaved(ctx context.Context, a App, path treediff.Path, saved []byte)
 	}
 	// Any saved value resolves a conflict, even the value that the app has now. Clearing the key makes that count as a change.
 	for _, c := range conflicts {
-		layers.Effective = tree.With(layers.Effective, c.key, nil)
+		layers.Effective = values.With(layers.Effective, c.key, nil)
 	}
 	return layers.Replacing(path, value), nil
 }

@@ -12,7 +12,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -97,7 +96,7 @@ func (i *intent) keptNulls(ctx context.Context) (found []finding.Finding) {
 			continue
 		}
 		without := i.after
-		without.Values = tree.Without(i.after.Values, leaf.Path)
+		without.Values = values.Without(i.after.Values, leaf.Path)
 		if _, changed := changedObjects(ctx, without, i.after); len(changed) > 0 {
 			ids := slices.Collect(maps.Keys(changed))
 			kind := slices.MinFunc(ids, syncrisk.CompareIDs).Kind
@@ -131,7 +130,7 @@ func (i *intent) neededKeys(ctx context.Context, removed []values.Path) []findin
 func firstEmptiedField(old, now map[manifest.ID]manifest.Object) (kind string, field values.Path) {
 	for _, id := range slices.SortedFunc(maps.Keys(now), syncrisk.CompareIDs) {
 		for _, changed := range values.Differences(old[id].Tree, now[id].Tree, math.MaxInt) {
-			if losesValue(tree.At(old[id].Tree, changed), tree.At(now[id].Tree, changed)) {
+			if losesValue(values.At(old[id].Tree, changed), values.At(now[id].Tree, changed)) {
 				return id.Kind, changed
 			}
 		}

@@ -9,7 +9,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -67,9 +66,9 @@ func addsMap(root map[string]any, leaf values.Leaf) bool {
 		items, _ := value.([]any)
 		return slices.ContainsFunc(items, func(item any) bool { return phrase.Type(item) == "a map" })
 	}
-	parent, _ := tree.At(root, leaf.Path[:len(leaf.Path)-1]).(map[string]any)
+	parent, _ := values.At(root, leaf.Path[:len(leaf.Path)-1]).(map[string]any)
 	isInNewMap := len(leaf.Path) > 1 && len(parent) == 0
-	addsMapsToList := hasMaps(leaf.Value) && !hasMaps(tree.At(root, leaf.Path))
+	addsMapsToList := hasMaps(leaf.Value) && !hasMaps(values.At(root, leaf.Path))
 	return isInNewMap || addsMapsToList
 }
 

@@ -13,7 +13,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
@@ -131,14 +130,14 @@ func followAt(ctx context.Context, a App, path treediff.Path) (supplied map[stri
 		if !isAtOrBelow && !pathKey.HasPrefix(key) {
 			continue
 		}
-		merged, err := loaded.Merge(ctx, key, tree.At(loaded.Managed.Values, key))
+		merged, err := loaded.Merge(ctx, key, values.At(loaded.Managed.Values, key))
 		switch {
 		case err != nil:
 			return nil, nil, fmt.Errorf("the override of %s cannot follow: %w; run git fetch --unshallow", key, err)
 		case len(merged.Conflicts) == 0:
-			supplied = tree.With(supplied, key, merged.Value)
+			supplied = values.With(supplied, key, merged.Value)
 		case isAtOrBelow: // A key with a conflict keeps its value.
-			conflicts = append(conflicts, keyInConflict{key: key, Merged: merged.Shown(tree.At(supplied, key))})
+			conflicts = append(conflicts, keyInConflict{key: key, Merged: merged.Shown(values.At(supplied, key))})
 		}
 	}
 	return supplied, conflicts, nil

@@ -9,7 +9,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
@@ -154,7 +153,7 @@ func (a App) overriddenSecrets() (texts secret.Texts) {
 	}
 	supplied := a.Supplied()
 	for _, layer := range a.own() {
-		isApplied := func(v marker.Value) bool { return !tree.Differs(layer.Values, supplied, v.Path) }
+		isApplied := func(v marker.Value) bool { return !values.Differs(layer.Values, supplied, v.Path) }
 		overridden := slices.DeleteFunc(secretvalues.Suspects(layer.Values), isApplied)
 		texts = slices.Concat(texts, a.Detector.Texts(layer.Values), secretvalues.Texts(overridden))
 	}

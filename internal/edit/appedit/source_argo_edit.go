@@ -14,7 +14,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -62,7 +61,7 @@ func (r Repo) withoutMade(ctx context.Context, original, now App, request values
 	want, _ := wanted.Effective()
 	has, _ := now.Effective()
 	isMade := func(key values.Path) bool {
-		return isChanged(key) && !tree.Differs(values.Plain(want), values.Plain(has), key)
+		return isChanged(key) && !values.Differs(values.Plain(want), values.Plain(has), key)
 	}
 	request.Remove = slices.DeleteFunc(slices.Clone(request.Remove), isMade)
 	request.Items = slices.DeleteFunc(slices.Clone(request.Items), func(item valuesedit.ItemEdit) bool { return isMade(itempath.Key(item.Path)) })
@@ -86,7 +85,7 @@ func (r Repo) wantedValues(ctx context.Context, a App, request valuesedit.Reques
 		a = a.WithStack(trimmed.Stack)
 		effective, _ := a.Effective() // The checks of the edit report this error.
 		isGone := func(key values.Path) bool {
-			return changesKey(before, a.stack, key) && treediff.IsAbsent(tree.At(effective, key))
+			return changesKey(before, a.stack, key) && treediff.IsAbsent(values.At(effective, key))
 		}
 		gone = group.Where(request.Remove, isGone)
 		request.Remove = slices.DeleteFunc(slices.Clone(request.Remove), isGone)
@@ -201,7 +200,7 @@ func changedFiles(before, after *argoapps.Stack) (appFiles, error) {
 
 // changesKey reports whether a layer of an app has another value at a key after an edit.
 func changesKey(before, after *argoapps.Stack, key values.Path) bool {
-	isSame := func(a, b argoapps.Layer) bool { return !tree.Differs(a.Values, b.Values, key) }
+	isSame := func(a, b argoapps.Layer) bool { return !values.Differs(a.Values, b.Values, key) }
 	return !slices.EqualFunc(before.Layers, after.Layers, isSame)
 }
 
@@ -214,7 +213,7 @@ func changedKeys(before, after map[string]any) (changes []argoapps.Change) {
 			continue
 		}
 		last = key
-		for _, leaf := range values.Leaves(tree.At(after, key), key) {
+		for _, leaf := range values.Leaves(values.At(after, key), key) {
 			changes = append(changes, argoapps.Change{Key: leaf.Path, Value: leaf.Value})
 		}
 	}
@@ -243,7 +242,7 @@ func checkPlaced(wanted App, placed argoapps.Edit, changes []argoapps.Change) er
 		value, _ := values.Lookup(got, key)
 		mayDiffer := placed.HasFollowers || phrase.JSON(old) == phrase.JSON(value)
 		wantedValue, _ := values.Lookup(want, key)
-		isRemoved := tree.IsEmpty(value) && tree.IsEmpty(wantedValue) // A deleted line does for a null.
+		isRemoved := values.IsEmpty(value) && values.IsEmpty(wantedValue) // A deleted line does for a null.
 		if (!isChanged && mayDiffer) || isRemoved {
 			continue
 		}

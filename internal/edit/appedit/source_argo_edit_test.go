@@ -21,7 +21,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
@@ -426,7 +425,7 @@ func TestSetInAnyStack(t *testing.T) {
 		after := openArgoFolder(t, newFolder(), "", previewtest.Join(files, previewtest.Files{edited.path: string(edited.after)}))
 		defer after.Close()
 		for name, want := range map[string]map[string]any{
-			"shop": tree.With(renderedValues(t, before, "shop"), key, "new"), "blog": renderedValues(t, before, "blog"),
+			"shop": values.With(renderedValues(t, before, "shop"), key, "new"), "blog": renderedValues(t, before, "blog"),
 		} {
 			if got := renderedValues(t, after, name); !values.Equal(got, want) {
 				t.Fatalf("%s has the values %v, want %v", name, got, want)

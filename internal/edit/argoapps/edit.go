@@ -9,7 +9,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -170,7 +169,7 @@ func (s *Stack) onlyChartRemoves(key values.Path) bool {
 	if _, isSet := values.Lookup(lowest.Values, key); !isSet || !lowest.IsDefaults() || lowest.Place.Obstacle != "" {
 		return false
 	}
-	effective, _ := s.Release.Chart.Effective(tree.With(s.Release.Values, key, nil)) // The checks of the edit report this error.
+	effective, _ := s.Release.Chart.Effective(values.With(s.Release.Values, key, nil)) // The checks of the edit report this error.
 	_, stays := values.Lookup(effective, key)
 	return stays && s.isOverrideInDefaults(key)
 }
@@ -265,7 +264,7 @@ func (e *editor) noteCopy(c Change, chosen, highest int) {
 		return
 	}
 	effective, _ := e.Release.Chart.Effective(e.Release.Values) // The checks of the edit report this error.
-	if items, _ := tree.At(effective, c.Key).([]any); len(items) == 0 {
+	if items, _ := values.At(effective, c.Key).([]any); len(items) == 0 {
 		return
 	}
 	owner := "the chart"

@@ -7,7 +7,6 @@ import (
 	"path"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
@@ -116,9 +115,9 @@ func (s *Stack) Application() (*argocd.Application, error) {
 	}
 	object := s.chart.Of.Tree
 	for _, field := range []string{"source", "sources", "sourceHydrator"} {
-		object = tree.Without(object, tree.Path("spec", field))
+		object = values.Without(object, values.PathOf("spec", field))
 	}
-	return argocd.New(tree.With(object, tree.Path("spec", "source"), source))
+	return argocd.New(values.With(object, values.PathOf("spec", "source"), source))
 }
 
 // HasOwnTemplates reports whether a chart of this repo has templates besides those of its dependencies.
@@ -139,7 +138,7 @@ func withWholeLists(set, merged map[string]any) map[string]any {
 	for _, leaf := range values.Leaves(set, nil) {
 		_, isList := leaf.Value.([]any)
 		if whole, isMerged := values.Lookup(merged, leaf.Path); isList && isMerged {
-			set = tree.With(set, leaf.Path, whole)
+			set = values.With(set, leaf.Path, whole)
 		}
 	}
 	return set

@@ -12,7 +12,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
@@ -42,7 +41,7 @@ func (e *editor) editText(place Place, text []byte, changes []Change) ([]byte, e
 	if bytes.Contains(text, []byte("\r\n")) {
 		padding = bytes.ReplaceAll(padding, []byte("\n"), []byte("\r\n"))
 	}
-	field := slices.Concat(found.at, graph.PathOf(e.chart.In.Source.Source), tree.Path("helm", place.Field))
+	field := slices.Concat(found.at, graph.PathOf(e.chart.In.Source.Source), values.PathOf("helm", place.Field))
 	edited, err := e.editField(place, slices.Concat(padding, text[found.start:found.end]), field, changes)
 	if err != nil {
 		return nil, err
@@ -97,7 +96,7 @@ func (e *editor) editField(place Place, document []byte, field values.Path, chan
 	if place.Field == render.FieldValuesObject {
 		return e.editValuesObject(parsed, document, field, changes)
 	}
-	old := tree.At(parsed.Values, field)
+	old := values.At(parsed.Values, field)
 	if place.Field == render.FieldParameters {
 		return e.editValues(place.File, document, nil, []Change{{Key: field, Value: withParameters(old, changes)}})
 	}
@@ -123,7 +122,7 @@ func (e *editor) editField(place Place, document []byte, field values.Path, chan
 // because Argo CD would otherwise start to read those values.
 func (e *editor) editValuesObject(parsed *values.Document, document []byte, field values.Path, changes []Change) ([]byte, error) {
 	edited, err := e.editValues(parsed.Name, document, field, changes)
-	helm := tree.At(parsed.Values, field[:len(field)-1])
+	helm := values.At(parsed.Values, field[:len(field)-1])
 	if err != nil || kubefields.NestedString(helm, render.FieldValues) == "" {
 		return edited, err
 	}
@@ -131,7 +130,7 @@ func (e *editor) editValuesObject(parsed *values.Document, document []byte, fiel
 	if err != nil {
 		return nil, err
 	}
-	if kubefields.NestedMap(tree.At(after.Values, field)) != nil {
+	if kubefields.NestedMap(values.At(after.Values, field)) != nil {
 		return edited, nil
 	}
 	return e.editValues(parsed.Name, edited, nil, []Change{{Key: field, Value: map[string]any{}}})

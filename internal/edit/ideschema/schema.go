@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/jsonnum"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -111,7 +110,7 @@ func (b *builder) readSchema(part chart.Part) (node, error) {
 		}
 	}
 	var own node
-	_ = jsonnum.NewDecoder(bytes.NewReader(part.Schema)).Decode(&own) // A schema that is no object declares no key.
+	_ = values.NewJSONDecoder(bytes.NewReader(part.Schema)).Decode(&own) // A schema that is no object declares no key.
 	return own, nil
 }
 

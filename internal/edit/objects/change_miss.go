@@ -8,12 +8,12 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/templatereads"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // describeMiss explains to the user why the search found no edit for a field.
@@ -66,7 +66,7 @@ func (r *renderedApp) describePlace(place templatereads.Place) string {
 
 // searchCommand returns the command that searches the chart's keys for the name of a field.
 func (r *renderedApp) searchCommand(field treediff.Path) string {
-	return r.command("values", "--search "+phrase.ShellQuote(r.Detector.MaskPath(tree.Path(searchWord(field)))[0].Key))
+	return r.command("values", "--search "+phrase.ShellQuote(r.Detector.MaskPath(values.PathOf(searchWord(field)))[0].Key))
 }
 
 // searchWord returns the name of a field that a key is likeliest to have too. The names of a map's entries are the user's own,

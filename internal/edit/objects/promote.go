@@ -9,7 +9,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
@@ -173,7 +172,7 @@ func (t Target) withImages(images []workload.ContainerImage) (wantedObject, erro
 	if len(fields) == 0 {
 		return t.changedBy(workload.ChangeOfImages(images))
 	}
-	after := deepcopy.Of(t.Object.Tree)
+	after := values.Copy(t.Object.Tree)
 	for _, field := range fields {
 		for _, image := range images {
 			if image.Container == itempath.String(field.Path) {

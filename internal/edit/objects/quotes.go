@@ -11,7 +11,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -20,8 +19,8 @@ import (
 func withQuotes(saved *values.Document, shown map[string]any) (map[string]any, error) {
 	var failure error
 	takesString := stringFields(saved.Values, shown)
-	object := tree.Rewrite(saved.Values, func(at values.Path, value any) (any, bool) {
-		isEdited := isNumberOrBoolean(value) && !values.Equal(value, tree.At(shown, at))
+	object := values.Rewrite(saved.Values, func(at values.Path, value any) (any, bool) {
+		isEdited := isNumberOrBoolean(value) && !values.Equal(value, values.At(shown, at))
 		if !isEdited || !takesString(at) {
 			return value, true
 		}
@@ -53,7 +52,7 @@ func stringFields(object, before map[string]any) func(at values.Path) bool {
 		return func(at values.Path) bool { return needsQuotes[at.String()] }
 	}
 	return func(at values.Path) bool {
-		earlier, wasString := tree.At(before, at).(string)
+		earlier, wasString := values.At(before, at).(string)
 		return stringField.MatchString(at.String()) || (wasString && isNumberOrBoolean(unquoted(earlier)))
 	}
 }

@@ -13,7 +13,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
@@ -81,7 +80,7 @@ func withChanges(object map[string]any, changes []treediff.Change) map[string]an
 		at, _ := itempath.Resolve(object, c.Path) // The path was read from this object.
 		after[at.String()] = c.After
 	}
-	return tree.Rewrite(object, func(at values.Path, value any) (any, bool) {
+	return values.Rewrite(object, func(at values.Path, value any) (any, bool) {
 		if changed, isChanged := after[at.String()]; isChanged {
 			return changed, true
 		}

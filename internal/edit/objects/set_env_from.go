@@ -9,12 +9,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/references"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // This file is for a variable of set env that a container takes from a ConfigMap with envFrom.
@@ -92,7 +92,7 @@ func inConfigMaps(ctx context.Context, change workload.Change, workloads []wante
 			}
 			if edited[v.ConfigMap] == nil {
 				source := w.configMap(v.ConfigMap)
-				edited[v.ConfigMap] = deepcopy.Of(source.Object.Tree)
+				edited[v.ConfigMap] = values.Copy(source.Object.Tree)
 				wanted = append(wanted, wantedObject{Target: source, want: source.wantAs(edited[v.ConfigMap])})
 			}
 			data := kubefields.NestedMap(edited[v.ConfigMap], "data")

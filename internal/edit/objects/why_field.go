@@ -6,7 +6,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -204,7 +203,7 @@ func (f fieldFinder) inPod(path treediff.Path) (treediff.Path, error) {
 
 // lists reports whether the layout can answer for a container. For another name, a later error lists the containers.
 func (f fieldFinder) lists(container string) bool {
-	return f.layout.IsOperated() || f.layout.ContainerField(container, tree.Path("name")) != nil
+	return f.layout.IsOperated() || f.layout.ContainerField(container, values.PathOf("name")) != nil
 }
 
 // inContainer returns the place of a container's field.

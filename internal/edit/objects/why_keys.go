@@ -8,7 +8,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -72,7 +71,7 @@ func (d keyDescriber) effectivePath(key treediff.Path) values.Path {
 	path := d.plainPath(key)
 	candidates := []values.Path{path}
 	for _, privateMap := range keysearch.PrivateKeys(d.effectiveValues) {
-		candidates = append(candidates, slices.Concat(tree.Path(privateMap), path))
+		candidates = append(candidates, slices.Concat(values.PathOf(privateMap), path))
 	}
 	for _, candidate := range candidates {
 		if _, isSet := values.Lookup(d.effectiveValues, candidate); isSet {
@@ -118,8 +117,8 @@ func (d keyDescriber) isMaskedInField(value any, field treediff.Path) bool {
 	if err != nil {
 		return false
 	}
-	plainField := tree.At(d.Object.Tree, path)
-	shownField := tree.At(d.maskedObject, path)
+	plainField := values.At(d.Object.Tree, path)
+	shownField := values.At(d.maskedObject, path)
 	hasMask := !values.Equal(plainField, shownField)
 	spellings := secret.Texts(mask.Spellings(value))
 	lacksValue := len(spellings) > 0 && !spellings.In(shownField)

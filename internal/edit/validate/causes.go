@@ -18,7 +18,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -130,7 +129,7 @@ func (v *validator) placeAtKeys(ctx context.Context, a appedit.App, entry previe
 			problem, isKnown := problemOf(f.Subject, checked.Problems)
 			switch {
 			case !isKnown: // Only the preview sees other apps and projects.
-				if key := onlyKeyWith(a, tree.At(f.Object, f.Field)); key != nil {
+				if key := onlyKeyWith(a, values.At(f.Object, f.Field)); key != nil {
 					moveTo(f, key)
 				}
 			case problem.Key != nil:

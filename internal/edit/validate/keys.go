@@ -12,7 +12,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -83,7 +82,9 @@ func usesOf(c *chart.Chart, word, after string) (uses []string) {
 
 // deadKeys returns the suspect keys without which the app renders the same.
 func deadKeys(ctx context.Context, a appedit.App, suspect []finding.Finding) []finding.Finding {
-	isInDefaults := func(f finding.Finding) bool { return !treediff.IsAbsent(tree.At(a.Defaults.Values, appedit.KeyIn(f))) }
+	isInDefaults := func(f finding.Finding) bool {
+		return !treediff.IsAbsent(values.At(a.Defaults.Values, appedit.KeyIn(f)))
+	}
 	if a.Defaults.Document != nil && slices.ContainsFunc(suspect, isInDefaults) {
 		a = a.WithAllDefaultsAsLayer(ctx)
 	}
@@ -142,7 +143,9 @@ func (v *validator) isDeadInAll(ctx context.Context, a *checkedApp, layer argoap
 		return false
 	}
 	covers := func(f finding.Finding) bool { return key.HasPrefix(appedit.KeyIn(f)) }
-	hasKey := func(l appedit.Layer) bool { return l.File == layer.File && !treediff.IsAbsent(tree.At(l.Values, key)) }
+	hasKey := func(l appedit.Layer) bool {
+		return l.File == layer.File && !treediff.IsAbsent(values.At(l.Values, key))
+	}
 	var readers []*checkedApp
 	for _, from := range charts {
 		other := v.load(ctx, from)

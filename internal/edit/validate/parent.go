@@ -9,7 +9,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -25,7 +24,7 @@ func (v *validator) inParent(ctx context.Context, a appedit.App, f finding.Findi
 	if !isGenerated {
 		return f
 	}
-	value := tree.At(layer.Values, at)
+	value := values.At(layer.Values, at)
 	for _, from := range v.index.ChartsOf(a.Argo.Pair.Owner) {
 		stack, err := from.LoadValues() // Another goroutine may be using the positions of the parent that v has.
 		if err != nil {
@@ -51,7 +50,7 @@ func (v *validator) inParent(ctx context.Context, a appedit.App, f finding.Findi
 func keyThatPasses(parent appedit.App, key values.Path, value any, child string) values.Path {
 	all := values.Overlay("", appedit.DocumentsOf(parent.LayersWithDefaults())...).Values
 	var same []values.Path
-	tree.Rewrite(all, func(at values.Path, other any) (any, bool) {
+	values.Rewrite(all, func(at values.Path, other any) (any, bool) {
 		if len(at) > 0 && at[len(at)-1] == key[len(key)-1] && values.Equal(other, value) {
 			same = append(same, slices.Clone(at))
 		}
@@ -59,7 +58,7 @@ func keyThatPasses(parent appedit.App, key values.Path, value any, child string)
 	})
 	isOfChild := func(at values.Path) bool {
 		for i, step := range at {
-			if step.Key == child || kubefields.NestedString(tree.At(all, at[:i]), "name") == child {
+			if step.Key == child || kubefields.NestedString(values.At(all, at[:i]), "name") == child {
 				return true
 			}
 		}

@@ -13,7 +13,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -76,7 +75,7 @@ func olderServiceName(request dryrun.Request, gvk schema.GroupVersionKind) []dry
 func mishandledLists(request dryrun.Request, gvk schema.GroupVersionKind) (problems []dryrun.Problem) {
 	earlier := listsWithDuplicates(request.Before, gvk)
 	for _, list := range slices.Concat(listsWithDuplicates(request.Object, gvk), earlier) {
-		if tree.Differs(request.Before, request.Object, list) {
+		if values.Differs(request.Before, request.Object, list) {
 			problems = append(problems, dryrun.Problem{
 				Type: dryrun.Suspect, At: list, Next: "keep one entry for each name, and check the live object after the sync",
 				Message:      "the list has or had an entry twice, so client-side apply can leave the old value or remove both",

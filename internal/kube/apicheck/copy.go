@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // copyObject returns a deep copy of a manifest, with numbers as an API server decodes them from kubectl's JSON.
@@ -14,7 +14,7 @@ func copyObject(object map[string]any) map[string]any {
 	if object == nil {
 		return nil
 	}
-	return deepcopy.Converted(object, asDecoded)
+	return values.CopyConverted(object, asDecoded)
 }
 
 func asDecoded(value any) any {

@@ -9,7 +9,6 @@ import (
 	"k8s.io/client-go/kubernetes/scheme"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -26,7 +25,7 @@ type delivery struct {
 // of creating the object.
 func (d delivery) decodeInto(manifest map[string]any, typed runtime.Object) (problems, onCreate []dryrun.Problem) {
 	if !d.serverSide {
-		manifest = deepcopy.WithoutNulls(manifest)
+		manifest = values.WithoutNulls(manifest)
 	}
 	problems = apitypes.Decode(manifest, typed)
 	if !d.patch || !refuses(problems) {

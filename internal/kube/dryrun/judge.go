@@ -7,7 +7,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -91,7 +90,7 @@ func behindUndecoded(ctx context.Context, server Server, request Request, first 
 	isFound := func(path values.Path) bool {
 		return slices.ContainsFunc(first.Problems, func(p Problem) bool { return slices.Equal(p.At, path) })
 	}
-	request.Object = tree.Rewrite(whole, func(path values.Path, v any) (any, bool) {
+	request.Object = values.Rewrite(whole, func(path values.Path, v any) (any, bool) {
 		return v, path[len(path)-1].IsIndex || !isFound(path) // Removing a list item would move the others.
 	})
 	for _, p := range server.DryRun(ctx, request).Problems {
@@ -99,7 +98,7 @@ func behindUndecoded(ctx context.Context, server Server, request Request, first 
 		if !isPresent || len(p.At) == 0 || isFound(p.At) {
 			continue
 		}
-		if !tree.Differs(whole, request.Object, p.At[:len(p.At)-1]) {
+		if !values.Differs(whole, request.Object, p.At[:len(p.At)-1]) {
 			problems = append(problems, p)
 		}
 	}

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -60,7 +59,7 @@ func (p Located) mayBeBehind(mended Located) bool {
 		return false
 	}
 	parent := p.At[:max(len(p.At)-1, 1)]
-	return !tree.Differs(mended.Tree, p.Tree, parent)
+	return !values.Differs(mended.Tree, p.Tree, parent)
 }
 
 // match returns for each problem the same problem among the others, or nil. Values can rename an object and move the
@@ -103,10 +102,10 @@ func match(problems, others []Located) []*Located {
 // one version has may have been renamed.
 func (p Located) isInOtherItem(other Located) bool {
 	nameIn := func(l Located, depth int) string {
-		return kubefields.NestedString(tree.At(l.Tree, l.At[:depth+1]), "name")
+		return kubefields.NestedString(values.At(l.Tree, l.At[:depth+1]), "name")
 	}
 	has := func(l Located, depth int, name string) bool {
-		items := kubefields.Nested[[]any](tree.At(l.Tree, l.At[:depth]))
+		items := kubefields.Nested[[]any](values.At(l.Tree, l.At[:depth]))
 		return slices.ContainsFunc(items, func(item any) bool { return kubefields.NestedString(item, "name") == name })
 	}
 	for depth, step := range p.At[:min(len(p.At), len(other.At))] {

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -56,7 +55,7 @@ func (c Change) Inherited(o manifest.Object, dataOf func(configMap string) map[s
 
 // ListedVariable returns the place of a variable in the env of a container, or nil. Of two with one name, the last wins.
 func (l Layout) ListedVariable(container, name string) values.Path {
-	list := l.ContainerField(container, tree.Path("env"))
+	list := l.ContainerField(container, values.PathOf("env"))
 	items, _ := valueAt(l.object, list).([]any)
 	for i, item := range slices.Backward(items) {
 		if kubefields.NestedString(item, "name") == name {
@@ -70,7 +69,7 @@ func (l Layout) ListedVariable(container, name string) values.Path {
 // there is none, MayBeOverridden says whether a source with unknown keys can have it.
 func (l Layout) Inherits(container, name string, dataOf func(configMap string) map[string]any) (Inherited, bool) {
 	variable := Inherited{Variable: name}
-	sources, _ := valueAt(l.object, l.ContainerField(container, tree.Path("envFrom"))).([]any)
+	sources, _ := valueAt(l.object, l.ContainerField(container, values.PathOf("envFrom"))).([]any)
 	for _, source := range slices.Backward(sources) {
 		var hasPrefix bool
 		variable.ConfigMap = kubefields.NestedString(source, "configMapRef", "name")

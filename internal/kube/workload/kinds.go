@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -166,7 +165,7 @@ func IsOperated(id manifest.ID) bool {
 }
 
 // dotted returns the path of keys that are joined by dots.
-func dotted(keys string) values.Path { return tree.Path(strings.Split(keys, ".")...) }
+func dotted(keys string) values.Path { return values.PathOf(strings.Split(keys, ".")...) }
 
 // inSpec returns the path of a field of the table.
 func inSpec(below string) values.Path { return dotted("spec." + below) }

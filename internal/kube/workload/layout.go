@@ -10,7 +10,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -78,7 +77,7 @@ func (l Layout) PodField(inPod values.Path) values.Path {
 	case l.kind.operator != nil:
 		return l.kind.operator.pod.find(l.settings(), inPod)
 	}
-	return slices.Concat(tree.Path(l.kind.template...), inPod)
+	return slices.Concat(values.PathOf(l.kind.template...), inPod)
 }
 
 // DefaultContainer returns the name of the container that kubectl takes if none is named.

@@ -5,9 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -44,7 +42,7 @@ func PodOf(o manifest.Object) (Pod, bool) {
 // Field returns the field of the object that gives the pod a field. It returns nil if the operator does.
 func (p Pod) Field(inPod values.Path) values.Path {
 	if p.kind.operator == nil {
-		return slices.Concat(tree.Path(p.kind.template...), inPod)
+		return slices.Concat(values.PathOf(p.kind.template...), inPod)
 	}
 	for _, l := range p.links {
 		if !inPod.HasPrefix(l.inPod) {
@@ -58,7 +56,7 @@ func (p Pod) Field(inPod values.Path) values.Path {
 }
 
 // Spec returns the field of the object that has the settings of the pod.
-func (p Pod) Spec() values.Path { return tree.Path(p.kind.template...).Key("spec") }
+func (p Pod) Spec() values.Path { return values.PathOf(p.kind.template...).Key("spec") }
 
 // OperatorOwns reports whether an operator creates a container, so that the Template has only a part of it.
 func (p Pod) OperatorOwns(container string) bool { return p.kind.operator.owns(container) }
@@ -98,7 +96,7 @@ func (p *Pod) gather(fields places, at values.Path) map[string]any {
 	for _, name := range slices.Sorted(maps.Keys(fields)) {
 		source := inSpec(fields[name])
 		if value := valueAt(p.object, source); value != nil {
-			values.Put(gathered, dotted(name), deepcopy.WithoutNulls(value))
+			values.Put(gathered, dotted(name), values.WithoutNulls(value))
 			p.links = append(p.links, link{slices.Concat(at, dotted(name)), source})
 		}
 	}
@@ -151,7 +149,7 @@ func PodFields(o manifest.Object) (fields []values.Path) {
 		return nil
 	}
 	if k.operator == nil {
-		return []values.Path{tree.Path(k.template...)}
+		return []values.Path{values.PathOf(k.template...)}
 	}
 	names := slices.AppendSeq(k.operator.restarts, maps.Values(k.operator.pod))
 	for _, own := range k.operator.containers {

@@ -11,7 +11,6 @@ import (
 	"github.com/distribution/reference"
 	"k8s.io/apimachinery/pkg/util/validation"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -158,7 +157,7 @@ func (c Change) Wanted(rendered manifest.Object, parts ...string) (_ map[string]
 		parts = []string{""}
 	}
 	wanted := rendered
-	wanted.Tree = deepcopy.Of(rendered.Tree)
+	wanted.Tree = values.Copy(rendered.Tree)
 	for _, name := range parts {
 		for _, e := range c.edits {
 			wanted.Tree, err = e.applyTo(object{Object: wanted, container: cmp.Or(e.container, c.container), part: name}, c.field)
@@ -173,12 +172,12 @@ func (c Change) Wanted(rendered manifest.Object, parts ...string) (_ map[string]
 // applyTo returns the tree of an object with the edit of a field. It leaves the object as it is.
 func (e edit) applyTo(o object, f field) (map[string]any, error) {
 	original := o.Tree
-	o.Tree = deepcopy.Of(original)
+	o.Tree = values.Copy(original)
 	places, err := o.places(f)
 	if err != nil {
 		return nil, err
 	}
-	prepared := deepcopy.Of(o.Tree)
+	prepared := values.Copy(o.Tree)
 	for _, p := range places {
 		e.apply(p)
 	}
@@ -220,7 +219,7 @@ func parseResources(_ []string, flags Flags) (edits []edit, err error) {
 func parseVariables(arguments []string, flags Flags) (edits []edit, err error) {
 	add := func(name string, variable any) {
 		isSame := func(item any) bool { return kubefields.NestedString(item, "name") == name }
-		edits = append(edits, edit{apply: func(p place) { p.setItem(isSame, deepcopy.Of(variable)) }})
+		edits = append(edits, edit{apply: func(p place) { p.setItem(isSame, values.Copy(variable)) }})
 	}
 	for _, text := range inOrderOfReferences(arguments) {
 		name, value, hasValue := cutEntry(text)

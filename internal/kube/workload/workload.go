@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -105,7 +104,7 @@ func (o object) places(f field) ([]place, error) {
 	case k.template == nil: // A custom resource without a pod template.
 		return o.placesInSpec(k.operator, f)
 	case f.inPod() != "":
-		return []place{{o.Tree, slices.Concat(tree.Path(k.template...), dotted(f.inPod()))}}, nil
+		return []place{{o.Tree, slices.Concat(values.PathOf(k.template...), dotted(f.inPod()))}}, nil
 	case k.operator != nil: // The operator adds its own containers, so the template may not list them.
 		o.container = cmp.Or(o.container, k.operator.containers[0].name)
 		o.addPatch(k)
@@ -129,7 +128,7 @@ func (f field) inPod() string {
 // does not select it.
 func (o object) addPatch(k kind) {
 	name := k.operator.containers[0].name
-	containers := place{o.Tree, slices.Concat(tree.Path(k.template...), dotted("spec.containers"))}
+	containers := place{o.Tree, slices.Concat(values.PathOf(k.template...), dotted("spec.containers"))}
 	items, _ := containers.get().([]any)
 	isListed := indexOf(items, "name", name) >= 0
 	if !isListed && selects(o.container, name) {
@@ -146,7 +145,7 @@ func (o object) placesInContainers(k kind, f field) (found []place, err error) {
 	for i, container := range containersOf(pod) {
 		fields, isMap := container.(map[string]any)
 		if isMap && selects(pattern, names[i]) {
-			found = append(found, place{fields, tree.Path(string(f))})
+			found = append(found, place{fields, values.PathOf(string(f))})
 		}
 	}
 	if found != nil {

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -40,7 +39,7 @@ func (f Fields) Conceal(id manifest.ID, path values.Path, value any) any {
 		case path.HasPrefix(field):
 			return urlmask.Mask
 		case field.HasPrefix(path):
-			if _, exists := tree.Lookup(value, field[len(path):]); exists {
+			if _, exists := values.LookupInAny(value, field[len(path):]); exists {
 				masks = append(masks, marked{Value: Value{Path: field}, marker: urlmask.Mask})
 			}
 		}

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -145,8 +144,8 @@ func (s *search) renderWith(ctx context.Context, markers []marked) ([]manifest.T
 // isInReplacedList reports whether a value is an item of a lower layer's list that a higher layer has shortened or replaced.
 // It then has no place for a marker, and reaches no object.
 func (s *search) isInReplacedList(m marked) bool {
-	_, isSupplied := tree.Lookup(s.Supplied, m.Path)
-	_, isEffective := tree.Lookup(s.Effective, m.Path)
+	_, isSupplied := values.LookupInAny(s.Supplied, m.Path)
+	_, isEffective := values.LookupInAny(s.Effective, m.Path)
 	isInList := slices.ContainsFunc(m.Path, func(step values.Step) bool { return step.IsIndex })
 	return isInList && !isSupplied && !isEffective
 }

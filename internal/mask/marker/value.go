@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -169,13 +168,13 @@ func put(supplied, effective any, depth int, markers []marked) any {
 		if isText && marksKeyOfThisMap {
 			// Add the test key with the value of the original key. The original stays: only a null can remove a
 			// default, and templates can see that null.
-			out[added], _ = tree.Lookup(effective, m.Path[depth:])
+			out[added], _ = values.LookupInAny(effective, m.Path[depth:])
 		} else {
 			inner[key] = append(inner[key], m)
 		}
 	}
 	for key, group := range inner {
-		below, _ := tree.Lookup(effective, values.Path{{Key: key}})
+		below, _ := values.LookupInAny(effective, values.Path{{Key: key}})
 		out[key] = put(original[key], below, depth+1, group)
 	}
 	return out
@@ -195,7 +194,7 @@ func putInList(supplied, effective any, depth int, markers []marked) []any {
 	}
 	list = slices.Clone(list)
 	for index, group := range inner {
-		below, _ := tree.Lookup(effective, values.Path{}.Index(index))
+		below, _ := values.LookupInAny(effective, values.Path{}.Index(index))
 		list[index] = put(list[index], below, depth+1, group)
 	}
 	return list

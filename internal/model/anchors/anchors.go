@@ -7,10 +7,8 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
@@ -36,7 +34,7 @@ func Revise(name string, text []byte, want map[string]any) (revised []byte, foll
 	if err != nil {
 		return nil, nil, err
 	}
-	e := edit{name: name, before: doc.Values, want: deepcopy.Of(want)}
+	e := edit{name: name, before: doc.Values, want: values.Copy(want)}
 	uses := usesIn(text)
 	for _, same := range group.By(uses, func(u use) *yaml.Node { return u.node }) {
 		if err := e.spread(same); err != nil {
@@ -108,9 +106,9 @@ func (e *edit) spread(uses []use) error {
 		last := at[len(at)-1]
 		switch parent, _ := values.Lookup(e.want, at[:len(at)-1]); parent := parent.(type) {
 		case map[string]any:
-			parent[last.Key] = deepcopy.Of(changed[0])
+			parent[last.Key] = values.Copy(changed[0])
 		case []any:
-			parent[last.Index] = deepcopy.Of(changed[0])
+			parent[last.Index] = values.Copy(changed[0])
 		}
 	}
 	e.followers = append(e.followers, unchanged...)
@@ -123,16 +121,16 @@ func (e *edit) mergeNewKeys(uses []use) {
 	for _, u := range uses {
 		if u.mergedFrom != nil && len(u.at) > 1 {
 			at := e.placeOf(use{at: u.at[:len(u.at)-1]})
-			merging, _ := tree.At(e.want, at).(map[string]any)
+			merging, _ := values.At(e.want, at).(map[string]any)
 			for _, key := range values.Keys(wanted[u.mergedFrom], nil) {
 				if _, isSet := merging[key]; !isSet && at != nil && merging != nil {
-					merging[key] = deepcopy.Of(wanted[u.mergedFrom][key])
+					merging[key] = values.Copy(wanted[u.mergedFrom][key])
 					e.followers = append(e.followers, at.Key(key))
 				}
 			}
 		}
 		if u.node.Anchor != "" && e.placeOf(u) != nil {
-			wanted[u.node], _ = tree.At(e.want, e.placeOf(u)).(map[string]any)
+			wanted[u.node], _ = values.At(e.want, e.placeOf(u)).(map[string]any)
 		}
 	}
 }

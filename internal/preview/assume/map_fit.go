@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
@@ -14,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/appset"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // fitter finds the folders and value files that fit the paths of a set's Application, where those have an unknown part.
@@ -107,7 +107,7 @@ func (f fitter) matches(pattern string, wantsFolders bool) (found []fit) {
 // guess returns the guess for the Application with a fitting path, or nil if no folder fits a source. Its other paths get the
 // same word, and a value file that is missing then is left out.
 func (f fitter) guess(set *graph.Pair, chosen fit) *guess {
-	g := &guess{set: set, fit: chosen, manifest: deepcopy.Of(f.app)}
+	g := &guess{set: set, fit: chosen, manifest: values.Copy(f.app)}
 	spec := kubefields.NestedMap(g.manifest, "spec")
 	if spec != nil && spec["destination"] == nil { // A generator can bring its own template.
 		spec["destination"] = object{"name": appset.UnknownCluster}

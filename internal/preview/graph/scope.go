@@ -13,7 +13,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/appset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -39,7 +38,7 @@ func (n *Node) sourcesOfUnknownApps(ctx context.Context) (sources []object) {
 		return written
 	}
 	for _, app := range apps {
-		withActions := tree.Rewrite(app, func(_ values.Path, value any) (any, bool) {
+		withActions := values.Rewrite(app, func(_ values.Path, value any) (any, bool) {
 			if text, isText := value.(string); isText {
 				return appset.UnknownPart.ReplaceAllString(text, "{{}}"), true
 			}

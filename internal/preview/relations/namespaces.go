@@ -9,7 +9,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
@@ -143,9 +142,9 @@ func (x *index) refusedNamespace(ctx context.Context, p *graph.Pair) (problems [
 		return nil
 	}
 	for _, invalid := range x.Judge.AskAsNew(ctx, p.Change(), now, earlier.Tree).Invalid {
-		at := tree.Path("spec", "destination", "namespace")
+		at := values.PathOf("spec", "destination", "namespace")
 		if len(invalid.At) > 1 && !invalid.At.HasPrefix(metadataField("name")) {
-			at = append(tree.Path("spec", "syncPolicy", "managedNamespaceMetadata"), invalid.At[1:]...)
+			at = append(values.PathOf("spec", "syncPolicy", "managedNamespaceMetadata"), invalid.At[1:]...)
 		}
 		risk := newRisk(syncrisk.Refused, at, "for its Namespace, "+invalid.Message, invalid.Next, p.AwaitedSync())
 		problems = append(problems, Problem{Pair: p, Risk: risk, Blocks: "once its Namespace is valid"})

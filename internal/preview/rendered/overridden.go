@@ -5,7 +5,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
@@ -90,7 +89,7 @@ func winnerOver(layers []Layer, key values.Path) (*Layer, values.Path) {
 		if i < 0 {
 			continue
 		}
-		if _, isMap := tree.At(layers[i].Values, at).(object); len(at) == len(key) || !isMap {
+		if _, isMap := values.At(layers[i].Values, at).(object); len(at) == len(key) || !isMap {
 			return &layers[i], at
 		}
 	}
@@ -116,13 +115,13 @@ func OverriddenOptions(p *graph.Pair) (found []Overridden) {
 	for i, in := range p.After.Inputs {
 		earlier := p.Before.Inputs[i]
 		at := graph.PathOf(in.Source.Source).Key(in.Tool)
-		was := kubefields.NestedMap(tree.At(p.Before.Tree, graph.PathOf(earlier.Source.Source).Key(in.Tool)))
-		is := kubefields.NestedMap(tree.At(p.After.Tree, at))
+		was := kubefields.NestedMap(values.At(p.Before.Tree, graph.PathOf(earlier.Source.Source).Key(in.Tool)))
+		is := kubefields.NestedMap(values.At(p.After.Tree, at))
 		for _, name := range values.Keys(is, nil) {
 			if values.Equal(was[name], is[name]) {
 				continue
 			}
-			option := tree.Path(in.Tool, name)
+			option := values.PathOf(in.Tool, name)
 			winner, isReplaced := replacedBy(in, option, is[name])
 			isReplaced = isReplaced && in.Options == earlier.Options
 			if name == render.FieldValues && hasSameValuesObject(was, is) {

@@ -9,9 +9,9 @@ import (
 
 	"github.com/Masterminds/sprig/v3"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 type mergeGenerator struct {
@@ -69,7 +69,7 @@ func (g *generation) possibleMerges(results, overrides []object, keys []string) 
 			continue
 		}
 		for _, override := range overrides {
-			merged, err := g.override(deepcopy.Of(params), override, kept) // A merge writes to nested maps.
+			merged, err := g.override(values.Copy(params), override, kept) // A merge writes to nested maps.
 			if err != nil {
 				continue
 			}

@@ -12,7 +12,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/clustersecret"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -119,7 +118,7 @@ func (g *generation) withUnknown(params object) object {
 
 // withoutActions returns the Application of a template, with UnknownValue in place of each action.
 func withoutActions(template object) object {
-	replaced := tree.Rewrite(template, func(_ values.Path, value any) (any, bool) {
+	replaced := values.Rewrite(template, func(_ values.Path, value any) (any, bool) {
 		if text, isText := value.(string); isText {
 			return placeholder.ReplaceAllString(text, UnknownValue), true
 		}

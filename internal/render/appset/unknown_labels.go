@@ -11,7 +11,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -67,7 +66,7 @@ func withEachBranch(set object) (copies []object) {
 			condition := labelCondition.FindStringSubmatch(action)[1]
 			return strings.Replace(action, condition, "if "+strconv.FormatBool(condition == holding), 1)
 		}
-		copies = append(copies, tree.Rewrite(set, func(_ values.Path, value any) (any, bool) {
+		copies = append(copies, values.Rewrite(set, func(_ values.Path, value any) (any, bool) {
 			if text, isText := value.(string); isText {
 				return labelCondition.ReplaceAllStringFunc(text, decide), true
 			}

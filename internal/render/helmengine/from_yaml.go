@@ -3,7 +3,7 @@ package helmengine
 import (
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
@@ -22,7 +22,7 @@ type yamlMaps struct {
 func (m *yamlMaps) readOr(decode func(string) map[string]any) func(string) map[string]any {
 	return func(text string) map[string]any {
 		if kept := m.find(text); kept != nil {
-			return deepcopy.Of(kept) // A template can change the map.
+			return values.Copy(kept) // A template can change the map.
 		}
 		decoded, ok := yamltext.ReadPlainMap([]byte(text), yamltext.Float)
 		if !ok {
@@ -50,5 +50,5 @@ func (m *yamlMaps) keep(text string, decoded map[string]any) {
 		m.maps = map[string]map[string]any{}
 	}
 	m.size += len(text)
-	m.maps[text] = deepcopy.Of(decoded)
+	m.maps[text] = values.Copy(decoded)
 }

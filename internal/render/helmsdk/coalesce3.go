@@ -9,7 +9,7 @@ import (
 	"helm.sh/helm/v3/pkg/chart"
 	"helm.sh/helm/v3/pkg/chartutil"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // Argo CD has no Helm 3 after 3.19.4. Later versions keep a nested null that lies over a null default, where that one deletes the key.
@@ -21,21 +21,21 @@ type table = map[string]any
 // Coalesce returns what CoalesceValues does in Helm 3.19.4. As there, the standard logger gets a warning for each value that is
 // passed over because only one side is a map.
 func (helm3) Coalesce(c *chart.Chart, user table) (table, error) {
-	values := deepcopy.Of(user)
+	values := values.Copy(user)
 	return values, coalesce(c, values, c.Name())
 }
 
 // coalesce adds the defaults of a chart and of its subcharts to some values, which a warning calls by a name.
-func coalesce(c *chart.Chart, values table, name string) error {
-	for key, fallback := range deepcopy.Of(c.Values) {
-		value, isSet := values[key]
+func coalesce(c *chart.Chart, given table, name string) error {
+	for key, fallback := range values.Copy(c.Values) {
+		value, isSet := given[key]
 		below, isTable := value.(table)
 		defaults, isDefaultTable := fallback.(table)
 		switch {
 		case !isSet:
-			values[key] = fallback
+			given[key] = fallback
 		case value == nil:
-			delete(values, key)
+			delete(given, key)
 		case isTable && isDefaultTable:
 			isSubchart := slices.ContainsFunc(c.Dependencies(), func(sub *chart.Chart) bool { return sub.Name() == key })
 			addDefaults(below, defaults, name+"."+key, isSubchart)
@@ -44,14 +44,14 @@ func coalesce(c *chart.Chart, values table, name string) error {
 		}
 	}
 	for _, sub := range c.Dependencies() {
-		if _, isSet := values[sub.Name()]; !isSet {
-			values[sub.Name()] = table{}
+		if _, isSet := given[sub.Name()]; !isSet {
+			given[sub.Name()] = table{}
 		}
-		ofSubchart, isTable := values[sub.Name()].(table)
+		ofSubchart, isTable := given[sub.Name()].(table)
 		if !isTable {
 			return fmt.Errorf("type mismatch on %s: its values are no map", sub.Name())
 		}
-		passGlobals(values, ofSubchart, name)
+		passGlobals(given, ofSubchart, name)
 		if err := coalesce(sub, ofSubchart, name+"."+sub.Name()); err != nil {
 			return err
 		}

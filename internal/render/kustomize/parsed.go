@@ -4,7 +4,7 @@ import (
 	"sigs.k8s.io/kustomize/api/types"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // Parsed keeps kustomizations by their name and text. The zero value is empty, and a nil pointer keeps nothing. It is safe for
@@ -22,5 +22,5 @@ func (p *Parsed) Parse(name string, text []byte) (*types.Kustomization, error) {
 	if err != nil {
 		return nil, err
 	}
-	return deepcopy.Decoded(parsed), nil
+	return values.CopyDecoded(parsed), nil
 }

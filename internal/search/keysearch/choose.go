@@ -8,11 +8,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 var errLosesFields = errors.New("it would take other fields away")
@@ -165,7 +165,7 @@ func (g *goal) restoringSteps(o option, renderWithOption *output) (steps []step)
 	controlledByKey := g.Path[:p.depth]
 	rendered := renderWithOption.object(g.object)
 	for _, c := range withSplitMaps(treediff.Changes(rendered, g.objectAfter)) {
-		isMissingInRender := treediff.IsAbsent(c.Before) && !tree.IsEmpty(c.After) // An empty map equals a missing one.
+		isMissingInRender := treediff.IsAbsent(c.Before) && !values.IsEmpty(c.After) // An empty map equals a missing one.
 		if isMissingInRender && isBelow(c.Path, controlledByKey) && g.hadOriginally(c) {
 			steps = append(steps, step{probe: p, change: c})
 		}

@@ -5,11 +5,9 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/templatereads"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
@@ -97,9 +95,9 @@ func withSplitMaps(whole []treediff.Change) (changes []treediff.Change) {
 	return changes
 }
 
-// asObject is like tree.AsInFile, and drops the fields that are null, as the API server does.
+// asObject is like values.AsInFile, and drops the fields that are null, as the API server does.
 func asObject(object map[string]any) map[string]any {
-	return deepcopy.WithoutNulls(tree.AsInFile(object))
+	return values.WithoutNulls(values.AsInFile(object))
 }
 
 // isMasked reports whether a change touches a field or list item that the user saw masked, wholly or in part.
@@ -127,7 +125,7 @@ func (g *goal) isMetBy(object map[string]any) bool {
 	found := valuesAt(object, g.Path)
 	wantsRemoval := treediff.IsAbsent(g.After)
 	if wantsRemoval {
-		hasContent := func(value any) bool { return !tree.IsEmpty(value) }
+		hasContent := func(value any) bool { return !values.IsEmpty(value) }
 		return !slices.ContainsFunc(found, hasContent)
 	}
 	return len(found) == 1 && g.isWantedValue(found[0])
@@ -215,5 +213,5 @@ func isBelow(path, ancestor treediff.Path) bool {
 // endsInIndex reports whether a path ends in a list item that it names by position, as args[2] does.
 func endsInIndex(path treediff.Path) bool { return path[len(path)-1].IsIndex }
 
-// isEmpty is like tree.IsEmpty, but an empty string counts too.
-func isEmpty(value any) bool { return value == "" || tree.IsEmpty(value) }
+// isEmpty is like values.IsEmpty, but an empty string counts too.
+func isEmpty(value any) bool { return value == "" || values.IsEmpty(value) }

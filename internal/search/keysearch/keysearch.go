@@ -10,7 +10,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/templatereads"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
@@ -111,7 +110,7 @@ type search struct {
 
 func (r Release) newSearch(wants []Want) *search {
 	s := &search{Release: r, parsed: map[string][]manifest.Object{}}
-	s.startFrom(withoutPrivate(tree.AsInFile(r.Effective)))
+	s.startFrom(withoutPrivate(values.AsInFile(r.Effective)))
 	for _, want := range wants {
 		// Markers are made of numbers, which must not occur in the object already.
 		s.numbers.Avoid(want.Before)

@@ -11,7 +11,6 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/deepcopy"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -94,7 +93,7 @@ func wanted(t *testing.T, want keysearch.Want, change string) keysearch.Want {
 		edit.Path = fixture.Must(itempath.Parse(field))
 		edit.Value = fixture.Must(values.DecodeObject("", []byte("value: "+value)))["value"]
 	}
-	want.After = fixture.Must(edit.Apply(deepcopy.Of(o.Tree)))
+	want.After = fixture.Must(edit.Apply(values.Copy(o.Tree)))
 	return want
 }
 

@@ -9,7 +9,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -199,7 +198,7 @@ func (s *search) sharedMark(g *goal, r route, markerEdit valuesedit.ItemEdit) *m
 
 // supplies reports whether a values file has a key, or the list that the key is in.
 func (s *search) supplies(key treediff.Path) bool {
-	return !treediff.IsAbsent(tree.At(s.Supplied, itempath.Key(key)))
+	return !treediff.IsAbsent(values.At(s.Supplied, itempath.Key(key)))
 }
 
 func (s *search) applies(edit valuesedit.ItemEdit) bool {

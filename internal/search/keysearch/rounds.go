@@ -9,7 +9,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -168,7 +167,7 @@ func (s *search) withMarks(probes []*probe) map[string]any {
 		}
 		effective = edited
 		key := itempath.Key(edit.Path)
-		values.Put(marked, key, tree.At(effective, key))
+		values.Put(marked, key, values.At(effective, key))
 	}
 	return values.Merge(s.Supplied, marked)
 }
@@ -203,7 +202,7 @@ func (p *probe) withPlainMarker(item any) any {
 	fields, _ := item.(map[string]any)
 	for name, value := range fields {
 		if text, isText := value.(string); isText && slices.Contains(marker.NumbersIn(text), p.Number) {
-			return tree.With(fields, tree.Path(name), p.Value)
+			return values.With(fields, values.PathOf(name), p.Value)
 		}
 	}
 	return item

@@ -8,7 +8,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -184,7 +183,7 @@ func editInPlace(root map[string]any, key treediff.Path, c treediff.Change) (edi
 	case treediff.IsScalar(c.After) && isMapOrList(present):
 		return edit, false
 	case isEmptyListOrText && isPathOfKeys: // The key becomes a map.
-		return valuesedit.ItemEdit{Operation: valuesedit.Set, Path: key, Value: tree.Nested(itempath.Key(c.Path), c.After)}, true
+		return valuesedit.ItemEdit{Operation: valuesedit.Set, Path: key, Value: values.Nested(itempath.Key(c.Path), c.After)}, true
 	case overridestate.IsMergeable(present) && overridestate.IsMergeable(c.After): // Both are lists or texts of several lines.
 		return valuesedit.ItemEdit{Operation: valuesedit.Replace, Path: path, Value: c.After}, true
 	}
@@ -256,9 +255,9 @@ func editYAML(at treediff.Path, present any, c treediff.Change) (edit valuesedit
 	case leadsIntoList, treediff.IsAbsent(c.After):
 		return edit, false
 	case isBlank:
-		revised, err = values.Marshal(tree.Nested(keys, c.After))
+		revised, err = values.Marshal(values.Nested(keys, c.After))
 	default:
-		revised, err = reviseMap(text, tree.Nested(keys, c.After))
+		revised, err = reviseMap(text, values.Nested(keys, c.After))
 	}
 	return newText(at, text, string(revised)), err == nil
 }
@@ -274,7 +273,7 @@ func reviseMap(text string, entries map[string]any) ([]byte, error) {
 // editListInText returns the edit that changes an item in a string that holds a YAML list. If the string is empty or does
 // not parse, for example because of template actions, a new item is appended as lines of text.
 func editListInText(key treediff.Path, text string, c treediff.Change) (valuesedit.ItemEdit, bool) {
-	valuesWithText := tree.Nested(itempath.Key(key), text)
+	valuesWithText := values.Nested(itempath.Key(key), text)
 	edit, ok := editInPlace(valuesWithText, key, c)
 	_, err := edit.Apply(valuesWithText) // This trial fails if the text does not parse as a list.
 	needsTextEdit := err != nil || text == ""

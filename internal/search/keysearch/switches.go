@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -44,7 +43,7 @@ func (s *search) findSwitches(ctx context.Context, missed []*goal) {
 			}
 			tried[suspect.key.String()] = true
 			opposite := suspect.value != true
-			out, err := s.render(ctx, tree.With(marked, suspect.key, opposite))
+			out, err := s.render(ctx, values.With(marked, suspect.key, opposite))
 			if err == nil {
 				s.blame(suspect, missed, out)
 			}

@@ -8,9 +8,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/templatereads"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // MaxTraced limits the scalars of a map or a list that Trace follows.
@@ -106,7 +106,7 @@ func (s *search) traceSwitch(ctx context.Context, g *goal) []*probe {
 			continue
 		}
 		opposite := p.present == false
-		out, err := s.render(ctx, tree.With(s.Supplied, key, opposite))
+		out, err := s.render(ctx, values.With(s.Supplied, key, opposite))
 		if err != nil {
 			continue
 		}

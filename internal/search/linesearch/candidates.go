@@ -9,7 +9,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -103,7 +102,7 @@ func typedLike(old, value any) any {
 
 // sharedSteps counts the last steps in which the path of a scalar equals that of a field.
 func sharedSteps(d *document, leaf itempath.Leaf, field treediff.Path) (count int) {
-	parent := tree.At(d.Values, leaf.At[:len(leaf.At)-1])
+	parent := values.At(d.Values, leaf.At[:len(leaf.At)-1])
 	name := field[len(field)-1].Key
 	isOperation := strings.HasSuffix(kubefields.NestedString(parent, "path"), "/"+strings.ReplaceAll(name, "/", "~1"))
 	if isOperation || (name == "replicas" && leaf.At[len(leaf.At)-1].Key == "count") {
@@ -148,7 +147,7 @@ func (s state) manifestsWith(word string) (found []place) {
 	for _, d := range s.documents(word) {
 		found = append(found, place{document: d})
 		for i := range kubefields.Nested[[]any](d.Values, "items") {
-			found = append(found, place{document: d, at: tree.Path("items").Index(i)})
+			found = append(found, place{document: d, at: values.PathOf("items").Index(i)})
 		}
 	}
 	return found

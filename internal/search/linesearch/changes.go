@@ -5,7 +5,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
@@ -42,7 +41,7 @@ func renameOf(want keysearch.Want, c treediff.Change) (treediff.Change, bool) {
 	successor := treediff.At(want.After, at)
 	name := kubefields.NestedString(successor, "name")
 	isNew := name != "" && indexOf(items, successor) < 0
-	isRename := isNew && values.Equal(tree.With(old, tree.Path("name"), name), tree.AsInFile(successor))
+	isRename := isNew && values.Equal(values.With(old, values.PathOf("name"), name), values.AsInFile(successor))
 	return treediff.Change{Path: append(at, treediff.Step{Key: "name"}), Before: old["name"], After: name}, isRename
 }
 

@@ -11,7 +11,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -58,8 +57,8 @@ func (a attempt) checkInPlace(after map[string]any) error {
 	c := a.change
 	isAddition, isRemoval := treediff.IsAbsent(c.Before), treediff.IsAbsent(c.After)
 	for _, other := range treediff.Changes(a.before.Tree, after) {
-		additionLoses := isAddition && !tree.IsEmpty(other.Before)
-		removalGains := isRemoval && !tree.IsEmpty(other.After)
+		additionLoses := isAddition && !values.IsEmpty(other.Before)
+		removalGains := isRemoval && !values.IsEmpty(other.After)
 		if additionLoses || removalGains {
 			return errOtherFields
 		}
@@ -125,7 +124,7 @@ func (s state) changesUntil(next state) map[manifest.ID][]treediff.Change {
 // realChanges returns the changes between two versions of an object that matter. A patch leaves an emptied map behind, and moves
 // its items to the front of their lists, which matters only among containers.
 func realChanges(before, after map[string]any) []treediff.Change {
-	return slices.DeleteFunc(treediff.Changes(tree.AsInFile(before), tree.AsInFile(after)), func(c treediff.Change) bool {
+	return slices.DeleteFunc(treediff.Changes(values.AsInFile(before), values.AsInFile(after)), func(c treediff.Change) bool {
 		return isSameValue(c.Before, c.After) || (c.IsOfWholeList() && !isContainerList(c.Path))
 	})
 }
@@ -138,7 +137,7 @@ func isSameValue(a, b any) bool {
 	return (isHollow(a) && isHollow(b)) || isSame(a, b)
 }
 
-func isSame(a, b any) bool { return values.Equal(tree.AsInFile(a), tree.AsInFile(b)) }
+func isSame(a, b any) bool { return values.Equal(values.AsInFile(a), values.AsInFile(b)) }
 
 // isHollow reports whether a value has no scalar, as {limits: {}} has none.
 func isHollow(value any) bool {

@@ -14,7 +14,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/anchors"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
@@ -145,7 +144,7 @@ func parse(file, text string) (*values.Document, string) {
 	return nil, ""
 }
 
-func (p place) value() any { return tree.At(p.Values, p.at) }
+func (p place) value() any { return values.At(p.Values, p.at) }
 
 // set returns the place of a path with a new value. treediff.Absent removes the key.
 func (d *document) set(at values.Path, value any) place {
@@ -184,7 +183,7 @@ func (p place) write(text []byte) ([]byte, error) {
 		return p.writeOwn(text)
 	}
 	revised, err := p.holder.revise(text, func(root map[string]any) (valuesedit.ItemEdit, error) {
-		old := fmt.Sprint(tree.At(root, p.holder.at))
+		old := fmt.Sprint(values.At(root, p.holder.at))
 		patch, err := p.writeOwn([]byte(old))
 		if !strings.HasSuffix(old, "\n") { // The block keeps its indicator, as in "patch: |-".
 			patch = bytes.TrimSuffix(patch, []byte("\n"))
@@ -243,7 +242,7 @@ func apply(doc *values.Document, text []byte, edit valuesedit.ItemEdit) ([]byte,
 	if at[len(at)-1].IsIndex {
 		at = at[:len(at)-1]
 	}
-	if isRemoval && tree.IsEmpty(tree.At(want, at)) {
+	if isRemoval && values.IsEmpty(values.At(want, at)) {
 		if removed, err := rawvalues.Remove(doc, text, at); err == nil {
 			return removed, nil
 		}

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -54,7 +53,7 @@ func (s state) withoutHash(text string) string {
 
 // withoutHashes applies withoutHash to each string of a value.
 func (s state) withoutHashes(value any) any {
-	return tree.Rewrite(map[string]any{"": value}, func(_ values.Path, inner any) (any, bool) {
+	return values.Rewrite(map[string]any{"": value}, func(_ values.Path, inner any) (any, bool) {
 		if text, isText := inner.(string); isText {
 			return s.withoutHash(text), true
 		}

@@ -10,7 +10,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -104,7 +103,7 @@ func (s state) imageEntries(image imageChange) (candidates []candidate) {
 			if !image.comesFrom(entry) {
 				continue
 			}
-			if option := d.entryCandidate(tree.Path("images").Index(i), image.inEntry(entry)); option.places != nil {
+			if option := d.entryCandidate(values.PathOf("images").Index(i), image.inEntry(entry)); option.places != nil {
 				candidates = append(candidates, option)
 			}
 		}

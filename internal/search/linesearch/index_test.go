@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // An app can have a finding in each of its objects, so finding all their manifests must not parse the app for each.
@@ -22,7 +22,7 @@ func TestIndexGrowsWithTheApp(t *testing.T) {
 			index := linesearch.Index{App: app}
 			for i := range count {
 				name := fmt.Sprint("s", i)
-				at, _ := index.Locate(t.Context(), map[string]any{"kind": "Service", "metadata": map[string]any{"name": name}}, tree.Path("spec"))
+				at, _ := index.Locate(t.Context(), map[string]any{"kind": "Service", "metadata": map[string]any{"name": name}}, values.PathOf("spec"))
 				if at.File != name+".yaml" || at.Line != 4 {
 					t.Fatalf("%s is at %v", name, at)
 				}

@@ -6,8 +6,8 @@ import (
 	"strconv"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // This file says what a strategic merge patch has to respect in an overlay with JSON patches. One that runs after a JSON patch
@@ -22,7 +22,7 @@ func (s state) firstJSONPatch(kustomization *document) int {
 	listed := kustomization.patchEntries()[:len(kubefields.Nested[[]any](kustomization.Values, "patches"))]
 	for i, entry := range listed {
 		for _, d := range documents {
-			isInline := d.holder != nil && d.file == kustomization.file && d.holder.at.HasPrefix(tree.Path("patches").Index(i))
+			isInline := d.holder != nil && d.file == kustomization.file && d.holder.at.HasPrefix(values.PathOf("patches").Index(i))
 			if d.operations() != nil && (isInline || d.file == entry.file) {
 				return i
 			}

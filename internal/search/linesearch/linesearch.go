@@ -13,7 +13,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
@@ -257,7 +256,7 @@ func (s state) blockedPlace(option candidate) *Place {
 func (s state) object(id manifest.ID) manifest.Object {
 	for _, o := range slices.Backward(objectsNamed(s.objects, id.Kind, id.Name)) {
 		if o.ID == id {
-			return manifest.Object{ID: id, Tree: tree.AsInFile(o.Tree)}
+			return manifest.Object{ID: id, Tree: values.AsInFile(o.Tree)}
 		}
 	}
 	return manifest.Object{ID: id}

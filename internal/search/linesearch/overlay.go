@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // This file says what an app's overlay can do about a field of its base, and has the new entries of images and replicas.
@@ -63,7 +63,7 @@ func (a attempt) sharedOverlay() *Place {
 	}
 	for _, patch := range a.patchesOf(a.want.ID) {
 		if a.isInOverlay(patch.file) {
-			return new(place{document: patch, at: tree.Path("kind")}.describe())
+			return new(place{document: patch, at: values.PathOf("kind")}.describe())
 		}
 	}
 	return &Place{File: own.file}
@@ -145,7 +145,7 @@ func (s state) applicationOptions() (places []place) {
 	}
 	file := s.Application.File
 	for _, d := range s.documentsIn(document{file: file}, string(s.text(file)), []string{s.Application.Name}) {
-		hasSource := kubefields.NestedMap(tree.At(d.Values, s.Application.Source)) != nil
+		hasSource := kubefields.NestedMap(values.At(d.Values, s.Application.Source)) != nil
 		if hasSource && kubefields.NestedString(d.Values, "metadata", "name") == s.Application.Name {
 			places = append(places, place{document: d, at: s.Application.Source.Key("kustomize")})
 		}

@@ -11,7 +11,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
@@ -109,7 +108,7 @@ func (s state) targetsOf(edited editedScalar) []target {
 	case list == "images":
 		return s.imageTargets(edited)
 	case list == "replicas":
-		return s.entryTargets(edited, "", tree.Path("spec", "replicas"), edited.value())
+		return s.entryTargets(edited, "", values.PathOf("spec", "replicas"), edited.value())
 	}
 	return nil
 }
@@ -172,23 +171,23 @@ func (s state) literalTargets(edited editedScalar) []target {
 	if !isLiteral || len(edited.at) != depth {
 		return nil
 	}
-	return s.entryTargets(edited, "ConfigMap", tree.Path("data", name), strings.Trim(text, `"'`))
+	return s.entryTargets(edited, "ConfigMap", values.PathOf("data", name), strings.Trim(text, `"'`))
 }
 
 // entryTargets is for an entry that names its object, and sets one field of it. Of several objects whose names contain that name,
 // it takes the one with the shortest.
 func (s state) entryTargets(edited editedScalar, kind string, field values.Path, value any) []target {
-	hasField := func(o manifest.Object) bool { return treediff.IsScalar(tree.At(o.Tree, field)) }
+	hasField := func(o manifest.Object) bool { return treediff.IsScalar(values.At(o.Tree, field)) }
 	objects := group.Where(objectsLike(s.objects, kind, kubefields.NestedString(edited.entry(), "name")), hasField)
 	if len(objects) == 0 {
 		return nil
 	}
 	o := slices.MinFunc(objects, func(a, b manifest.Object) int { return len(a.ID.Name) - len(b.ID.Name) })
-	if fmt.Sprint(tree.At(o.Tree, field)) == fmt.Sprint(value) {
+	if fmt.Sprint(values.At(o.Tree, field)) == fmt.Sprint(value) {
 		return nil
 	}
 	return []target{{object: o.ID, field: itempath.Of(field)}}
 }
 
 // entry returns the item of a kustomization's list that has the scalar.
-func (e editedScalar) entry() any { return tree.At(e.Values, e.at[:min(len(e.at), 2)]) }
+func (e editedScalar) entry() any { return values.At(e.Values, e.at[:min(len(e.at), 2)]) }

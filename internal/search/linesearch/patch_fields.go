@@ -13,7 +13,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -106,7 +105,7 @@ func (w *patchWriter) writeInList(at values.Path, steps int) {
 		w.addItem(at, list, key, w.change.After)
 	case w.change.Path[len(item)].Key == key: // With another name, it is another item.
 		w.set(w.resetItem(at, key, old).Key(directive), "delete")
-		renamed := tree.With(kubefields.NestedMap(old), tree.Path(key), w.change.After)
+		renamed := values.With(kubefields.NestedMap(old), values.PathOf(key), w.change.After)
 		w.addItem(at, list, key, w.copyOf(item, renamed))
 	default:
 		w.listPredecessors(at, list, key, wanted)
@@ -121,7 +120,7 @@ const directive = "$patch"
 // of a kind that is not known, since that is often the list of its containers.
 func (w *patchWriter) replaceList(at values.Path, list treediff.Path, isKnownKind bool) {
 	items := treediff.At(w.expected, list)
-	if tree.IsEmpty(items) {
+	if values.IsEmpty(items) {
 		w.set(at, nil)
 		return
 	}
@@ -130,7 +129,7 @@ func (w *patchWriter) replaceList(at values.Path, list treediff.Path, isKnownKin
 	switch {
 	case hasList:
 		w.set(at, valuesedit.AsWritten(items, rendered, written))
-	case tree.IsEmpty(rendered):
+	case values.IsEmpty(rendered):
 		w.set(at, items)
 	case isKnownKind:
 		w.result.copied = []CopiedList{{Object: w.want.ID, Field: list}}
@@ -152,7 +151,7 @@ func (w *patchWriter) addItem(at values.Path, list treediff.Path, key string, it
 
 // listItem returns the path of an item in a list of the patch. If the patch lacks it, it gets one that has only the key.
 func (w *patchWriter) listItem(list values.Path, key string, item any) values.Path {
-	listed, _ := tree.At(w.written, list).([]any)
+	listed, _ := values.At(w.written, list).([]any)
 	if i := indexByKey(listed, key, item); i >= 0 {
 		return list.Index(i)
 	}

@@ -10,7 +10,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
@@ -56,7 +55,7 @@ func (s state) patchesOf(id manifest.ID) (patches []*document) {
 		entry, isPatch := listed[d.file]
 		if d.holder != nil {
 			isPatch = true
-			entry.target = kubefields.NestedMap(tree.At(d.holder.Values, d.holder.at[:len(d.holder.at)-1]), "target")
+			entry.target = kubefields.NestedMap(values.At(d.holder.Values, d.holder.at[:len(d.holder.at)-1]), "target")
 		}
 		isTargeted := entry.target["name"] == id.Name && d.Values["kind"] == id.Kind
 		if isPatch && (isTargeted || MayDeclare(d.Values, id.Kind, id.Name)) {
@@ -130,7 +129,7 @@ func (a attempt) newPatchesFor(own *document, object baseName, index int) []cand
 		return candidate{places: []place{listed}, created: created, copied: edits.copied, copiesManifest: edits.copiesManifest, form: addedPatch}
 	}
 	byName := withEntry(entry)
-	byTarget := withEntry(tree.With(entry, tree.Path("target"), map[string]any{"kind": a.want.ID.Kind, "name": object.name}))
+	byTarget := withEntry(values.With(entry, values.PathOf("target"), map[string]any{"kind": a.want.ID.Kind, "name": object.name}))
 	lacksTarget := slices.ContainsFunc(others, func(other patchEntry) bool { return other.target == nil })
 	if lacksTarget || len(others) == 0 {
 		return []candidate{byName, byTarget}

@@ -8,7 +8,7 @@ import (
 	"text/template/parse"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // call returns the value of a function. The result of a function without a case of its own is made of all its arguments,
@@ -104,7 +104,7 @@ func (f *frame) texts(value flows) flows {
 	known := value.only(literal)
 	for _, part := range value.only(printed) {
 		key := f.template.inWholeChart(part.key.steps())
-		if text, _ := tree.At(f.template.effective, key).(string); text != "" {
+		if text, _ := values.At(f.template.effective, key).(string); text != "" {
 			known = append(known, flow{use: literal, text: text})
 		}
 	}

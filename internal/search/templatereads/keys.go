@@ -3,7 +3,6 @@ package templatereads
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -55,14 +54,14 @@ func stepsInto(value any, step string) (steps []treediff.Step) {
 // inWholeChart returns the key that a user sets for a key of the template's own chart. A global is set at the top, unless
 // only the subchart has it.
 func (t *Template) inWholeChart(steps []string) values.Path {
-	own := tree.Path(steps...)
+	own := values.PathOf(steps...)
 	inSubchart := slices.Concat(t.subchart, own)
 	if len(steps) == 0 || steps[0] != "global" {
 		return inSubchart
 	}
-	inSubchartValue := tree.At(t.effective, inSubchart)
-	isSetInSubchart := inSubchartValue != "" && !tree.IsEmpty(inSubchartValue)
-	if isSetInSubchart && treediff.IsAbsent(tree.At(t.effective, own)) {
+	inSubchartValue := values.At(t.effective, inSubchart)
+	isSetInSubchart := inSubchartValue != "" && !values.IsEmpty(inSubchartValue)
+	if isSetInSubchart && treediff.IsAbsent(values.At(t.effective, own)) {
 		return inSubchart
 	}
 	return own

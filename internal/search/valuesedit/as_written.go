@@ -3,7 +3,6 @@ package valuesedit
 import (
 	"maps"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -14,7 +13,7 @@ import (
 // AsWritten returns what a source file has to have, so that a rendered value turns into the wanted one. written is what the file has
 // for that value now. Each part that the change leaves alone stays as it is written, or stays out if the file lacks it.
 func AsWritten(wanted, rendered, written any) any {
-	if values.Equal(tree.AsInFile(wanted), tree.AsInFile(rendered)) {
+	if values.Equal(values.AsInFile(wanted), values.AsInFile(rendered)) {
 		return written
 	}
 	switch after := wanted.(type) {

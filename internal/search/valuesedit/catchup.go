@@ -7,7 +7,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -49,8 +48,8 @@ func (r Request) editsFollowedInPart(key values.Path) bool {
 
 // catchUpKey adds to one key's edited override the platform's changes that it lacks, and records the result in the choices.
 func (e *editor) catchUpKey(ctx context.Context, appBeforeEdit overridestate.App, key values.Path) error {
-	oldOverride := tree.At(appBeforeEdit.Custom.Values, key)
-	editedOverride := tree.At(e.App.Custom.Values, key)
+	oldOverride := values.At(appBeforeEdit.Custom.Values, key)
+	editedOverride := values.At(e.App.Custom.Values, key)
 	if !overridestate.IsMergeable(editedOverride) { // Only a list or a multi-line text can follow.
 		return nil
 	}

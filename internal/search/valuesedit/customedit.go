@@ -11,7 +11,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/jsonnum"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -289,7 +288,7 @@ func (e *editor) unset(path values.Path) error {
 // do. So prepareMap adds the managed values to a.Value, and unsets the overrides that the map does not keep.
 func (e *editor) prepareMap(a *values.Assignment) error {
 	var wanted map[string]any
-	isMap := a.JSON && jsonnum.NewDecoder(strings.NewReader(a.Value)).Decode(&wanted) == nil && wanted != nil
+	isMap := a.JSON && values.NewJSONDecoder(strings.NewReader(a.Value)).Decode(&wanted) == nil && wanted != nil
 	path, _ := values.ParsePath(a.Name) // An invalid path is empty, and is left to Helm.
 	if !isMap || len(path) == 0 || slices.ContainsFunc(path, func(s values.Step) bool { return s.IsIndex }) {
 		return nil

@@ -6,7 +6,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -62,7 +61,7 @@ func (e *editor) editLatestValue(ctx context.Context, a overridestate.App, key v
 	}
 	before := values.Merge(a.Managed.Values, a.Custom.Values)
 	if !treediff.IsAbsent(latest) {
-		before = tree.With(before, key, latest)
+		before = values.With(before, key, latest)
 	}
 	list := listEdit{app: a, key: key, edits: edits, valuesBefore: before, conflicts: conflicts}
 	after, applied, err := e.applyEdits(list)
@@ -76,14 +75,14 @@ func (e *editor) editLatestValue(ctx context.Context, a overridestate.App, key v
 	}
 	if len(applied) == 0 {
 		e.Shown = append(e.Shown, key)
-		lacksPlatformChanges := a.Choices.Follows(key) && !isSame(latest, tree.At(a.Custom.Values, key))
+		lacksPlatformChanges := a.Choices.Follows(key) && !isSame(latest, values.At(a.Custom.Values, key))
 		if !lacksPlatformChanges {
 			return nil
 		}
 		e.Clauses.Add("follow", e.name(key))
 	}
 	e.addClauses(applied)
-	return e.writeOverride(key, tree.At(after, key))
+	return e.writeOverride(key, values.At(after, key))
 }
 
 // addClauses names the edits in the commit message, with the secrets in their paths masked.
@@ -97,7 +96,7 @@ func (e *editor) addClauses(edits []ItemEdit) {
 // latestValue returns a key's value with the platform's latest changes, and the conflicts that those cause. If neither the
 // user nor the platform sets the key, it returns the chart's default.
 func (e *editor) latestValue(ctx context.Context, a overridestate.App, key values.Path) (any, []treediff.Conflict, error) {
-	override, managed := tree.At(a.Custom.Values, key), tree.At(a.Managed.Values, key)
+	override, managed := values.At(a.Custom.Values, key), values.At(a.Managed.Values, key)
 	if treediff.IsAbsent(override) {
 		if treediff.IsAbsent(managed) {
 			return e.chartDefault(key), nil, nil
@@ -207,5 +206,5 @@ func valueAt(root map[string]any, path treediff.Path) (values.Path, any) {
 	if err != nil {
 		return nil, treediff.Absent{}
 	}
-	return at, tree.At(root, at)
+	return at, values.At(root, at)
 }

@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -62,7 +61,7 @@ func (e *editor) openEmptyKeys(failure error, assignments []values.Assignment) (
 	for _, assignment := range assignments {
 		path, _ := values.ParsePath(assignment.Name) // An invalid path is empty.
 		for depth := 1; depth < len(path) && !path[depth].IsIndex; depth++ {
-			if above := path[:depth]; tree.At(custom.Values, above) == nil && tree.IsEmpty(tree.At(lower, above)) {
+			if above := path[:depth]; values.At(custom.Values, above) == nil && values.IsEmpty(values.At(lower, above)) {
 				opening = append(opening, values.Assignment{Name: above.Name(), Value: "{}", JSON: true})
 			}
 		}

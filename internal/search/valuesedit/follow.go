@@ -9,7 +9,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -38,7 +37,7 @@ func (e *editor) overridesUnder(a overridestate.App, flag string, path values.Pa
 
 // mergeAndCache applies the user's edits of a key to the current managed value, and caches the result for recordFollowing.
 func (e *editor) mergeAndCache(ctx context.Context, a overridestate.App, key values.Path) (overridestate.Merged, error) {
-	m, err := a.Merge(ctx, key, tree.At(a.Managed.Values, key))
+	m, err := a.Merge(ctx, key, values.At(a.Managed.Values, key))
 	e.cachedMerges[key.String()] = m
 	return m, err
 }
@@ -100,14 +99,14 @@ func (e *editor) chartDefault(key values.Path) any {
 		return treediff.Absent{}
 	}
 	effective, _ := e.request.Chart.Effective(e.valuesWithout(key)) // The checks of the edit report this error.
-	value := tree.At(effective, key)
+	value := values.At(effective, key)
 	if value == nil || treediff.IsAbsent(value) {
 		return treediff.Absent{}
 	}
 	if items, isList := value.([]any); isList && len(items) == 0 {
 		return treediff.Absent{}
 	}
-	return tree.AsInFile(value)
+	return values.AsInFile(value)
 }
 
 func (e *editor) hasChartDefault(key values.Path) bool {
@@ -116,7 +115,7 @@ func (e *editor) hasChartDefault(key values.Path) bool {
 
 // isManaged reports whether the platform sets a key.
 func (e *editor) isManaged(key values.Path) bool {
-	return !treediff.IsAbsent(tree.At(e.managed.Values, key))
+	return !treediff.IsAbsent(values.At(e.managed.Values, key))
 }
 
 // valuesWithout returns the merged managed and custom values, with one key removed.
@@ -212,7 +211,7 @@ func (e *editor) keep(path values.Path) error {
 		return err
 	}
 	for _, leaf := range leaves {
-		e.Choices = e.Choices.Keeping(leaf.Path, tree.At(e.managed.Values, leaf.Path))
+		e.Choices = e.Choices.Keeping(leaf.Path, values.At(e.managed.Values, leaf.Path))
 	}
 	e.Shown = append(e.Shown, path)
 	e.Clauses.Add("keep", e.name(path))
@@ -227,7 +226,7 @@ func (e *editor) afterSet(oldText []byte, keys []values.Path, assignments []valu
 		return custom
 	})
 	for _, key := range keys {
-		override := tree.At(e.App.Custom.Values, key)
+		override := values.At(e.App.Custom.Values, key)
 		if !overridestate.IsMergeable(override) { // Only a list or a multi-line text can follow.
 			continue
 		}
@@ -235,10 +234,10 @@ func (e *editor) afterSet(oldText []byte, keys []values.Path, assignments []valu
 			continue
 		}
 		if e.Choices.Follows(key) {
-			e.Choices = e.Choices.Following(key, tree.At(e.managed.Values, key), override)
+			e.Choices = e.Choices.Following(key, values.At(e.managed.Values, key), override)
 			continue
 		}
-		isNewOverride := treediff.IsAbsent(tree.At(oldOverrides(), key))
+		isNewOverride := treediff.IsAbsent(values.At(oldOverrides(), key))
 		if !isNewOverride {
 			continue
 		}
@@ -253,7 +252,7 @@ func (e *editor) afterSet(oldText []byte, keys []values.Path, assignments []valu
 // noteNewOverride adds a note if a new override hides a list or a text of the platform, or if setting an item by its index
 // has copied the chart's default.
 func (e *editor) noteNewOverride(key values.Path, assignments []values.Assignment) {
-	if overridestate.IsMergeable(tree.At(e.managed.Values, key)) {
+	if overridestate.IsMergeable(values.At(e.managed.Values, key)) {
 		e.note(finding.Info, RuleCopied, key, "the override replaces the whole value, so the platform's later changes of it do not arrive",
 			"add --follow "+phrase.ShellQuote(e.name(key))+", or change a list with --append, --remove or a path by identity")
 		return

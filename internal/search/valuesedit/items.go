@@ -8,7 +8,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -78,7 +77,7 @@ func (e ItemEdit) Apply(root map[string]any) (map[string]any, error) {
 func (e ItemEdit) apply(root map[string]any) (edited map[string]any, changed values.Path, err error) {
 	key := itempath.Key(e.Path)
 	editsItems := e.needsList() || len(e.Path) > len(key)
-	if text, isText := tree.At(root, key).(string); isText && editsItems {
+	if text, isText := values.At(root, key).(string); isText && editsItems {
 		return e.applyInText(root, key, text)
 	}
 	path, err := itempath.Resolve(root, e.Path)

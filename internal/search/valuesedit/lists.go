@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -56,11 +55,11 @@ func setsOnlyItems(assignments []values.Assignment, key values.Path, result any)
 		return false
 	}
 	longer := append(slices.Clip(items), nil)
-	assigned, err := (&values.Document{Values: tree.Nested(key, longer)}).Set(assignments)
+	assigned, err := (&values.Document{Values: values.Nested(key, longer)}).Set(assignments)
 	if err != nil {
 		return false
 	}
-	left, _ := tree.At(assigned.Values, key).([]any)
+	left, _ := values.At(assigned.Values, key).([]any)
 	return len(left) == len(longer)
 }
 

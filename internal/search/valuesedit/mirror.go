@@ -5,14 +5,13 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // releaseChosenImages ends the following of each image at a mirror that the edit has replaced with one of the user's.
 func (e *editor) releaseChosenImages() {
 	for _, key := range e.Set {
-		override := tree.At(e.App.Custom.Values, key)
+		override := values.At(e.App.Custom.Values, key)
 		isRestored := slices.ContainsFunc(e.request.Restore, func(r overridestate.Restored) bool { return slices.Equal(r.Key, key) })
 		if e.Choices.HasMirrors(key) && !overridestate.IsMergeable(override) && !isRestored {
 			e.Choices = e.Choices.Following(key, e.followedValue(key, override), override)
@@ -24,7 +23,7 @@ func (e *editor) releaseChosenImages() {
 // that the platform does not set.
 func (e *editor) followedValue(key values.Path, override any) any {
 	if e.isManaged(key) || overridestate.IsMergeable(override) {
-		return tree.At(e.managed.Values, key)
+		return values.At(e.managed.Values, key)
 	}
 	return e.chartDefault(key)
 }

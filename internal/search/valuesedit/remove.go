@@ -8,7 +8,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -35,7 +34,7 @@ func (e *editor) remove(key values.Path) (err error) {
 		err = e.writeNull(key)
 	case overridestate.ByOmission:
 		// If the platform computes this key, note that the managed file must leave it out.
-		if !treediff.IsAbsent(tree.At(omitted.Computed(e.managed), key)) {
+		if !treediff.IsAbsent(values.At(omitted.Computed(e.managed), key)) {
 			choices = choices.Removing(key)
 		}
 		e.Text, err = rawvalues.Remove(e.App.Custom, e.Text, key)
@@ -67,14 +66,14 @@ func (e *editor) requireKey(key values.Path, user map[string]any) error {
 	if isSeen || isSet || isRemoved {
 		return nil
 	}
-	siblings, _ := tree.At(effective, key[:len(key)-1]).(map[string]any)
+	siblings, _ := values.At(effective, key[:len(key)-1]).(map[string]any)
 	hint := phrase.Suggest(key[len(key)-1].Key, values.Keys(siblings, nil))
 	return fmt.Errorf("--remove %s: the app has no such key%s", e.name(key), cmp.Or(hint, "; find it with --search"))
 }
 
 // writeNull replaces what the custom file has at a key by a null.
 func (e *editor) writeNull(key values.Path) (err error) {
-	if _, isMap := tree.At(e.App.Custom.Values, key).(map[string]any); isMap {
+	if _, isMap := values.At(e.App.Custom.Values, key).(map[string]any); isMap {
 		e.Text, err = rawvalues.Remove(e.App.Custom, e.Text, key)
 		if err != nil {
 			return err

@@ -8,7 +8,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
@@ -50,7 +49,7 @@ func (e *editor) rename(ctx context.Context, r Rename) error {
 // move returns the text of the custom file with the overrides moved from r.From to r.To. It first tries to rename the last
 // key in place, which keeps the comments. If that does not give the wanted values, it revises the text to have them.
 func (e *editor) move(doc *values.Document, r Rename) ([]byte, error) {
-	value := tree.At(doc.Values, r.From)
+	value := values.At(doc.Values, r.From)
 	text, err := rawvalues.Remove(doc, e.Text, r.From)
 	if err != nil {
 		return nil, err
@@ -67,7 +66,7 @@ func (e *editor) move(doc *values.Document, r Rename) ([]byte, error) {
 	if _, err := withValue(rest.Values, r.To, value); err != nil {
 		return nil, err
 	}
-	want := tree.With(rest.Values, r.To, value)
+	want := values.With(rest.Values, r.To, value)
 	inPlace := withLastKeyRenamed(doc, e.Text, r)
 	renamed, err := e.parser.Parse(e.file, inPlace)
 	isValid := err == nil && len(renamed.Warnings) <= len(doc.Warnings)
@@ -97,8 +96,8 @@ func (e *editor) moveEdits(ctx context.Context, before overridestate.App, from, 
 	if !before.Choices.Follows(from) {
 		return nil
 	}
-	managed := tree.At(e.managed.Values, to)
-	platformHasOldKeyOnly := treediff.IsAbsent(managed) && !treediff.IsAbsent(tree.At(e.managed.Values, from))
+	managed := values.At(e.managed.Values, to)
+	platformHasOldKeyOnly := treediff.IsAbsent(managed) && !treediff.IsAbsent(values.At(e.managed.Values, from))
 	value, fits := before.Replay(ctx, from, managed)
 	if platformHasOldKeyOnly || !fits {
 		e.note(finding.Warning, RuleCopied, to, "the override stops following, because its edits do not fit the managed value of the new key",

@@ -8,7 +8,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -30,7 +29,7 @@ func (e *editor) replaceText() error {
 		return err
 	}
 	for _, leaf := range values.Leaves(e.App.Custom.Values, nil) {
-		isChanged := !isSame(tree.At(before.Values, leaf.Path), leaf.Value)
+		isChanged := !isSame(values.At(before.Values, leaf.Path), leaf.Value)
 		if isChanged && len(leaf.Path) > 0 {
 			e.Set = append(e.Set, leaf.Path)
 			e.Clauses.Add(string(Set), e.name(leaf.Path))
@@ -69,7 +68,7 @@ func (l Layers) Replacing(path treediff.Path, value any) Request {
 // addChanges adds to r the edits that change the effective value of key to value. It compares maps field by field. value is
 // treediff.Absent if the key is to be removed.
 func (l Layers) addChanges(r *Request, key values.Path, value any) {
-	old, below := tree.At(l.Effective, key), tree.At(l.Below, key)
+	old, below := values.At(l.Effective, key), values.At(l.Below, key)
 	oldFields, wasMap := old.(map[string]any)
 	fields, isMap := value.(map[string]any)
 	items, isList := value.([]any)
@@ -83,7 +82,7 @@ func (l Layers) addChanges(r *Request, key values.Path, value any) {
 		r.Unset = append(r.Unset, key)
 	case isMap && wasMap, isNewMap:
 		for _, name := range values.Keys(oldFields, fields) {
-			l.addChanges(r, key.Key(name), tree.At(fields, tree.Path(name)))
+			l.addChanges(r, key.Key(name), values.At(fields, values.PathOf(name)))
 		}
 	case treediff.IsAbsent(value):
 		r.Remove = append(r.Remove, key)
@@ -105,8 +104,8 @@ func isSame(a, b any) bool {
 // requireCurrent returns an error if a key's override lacks a change of the platform. Call it before the key starts to
 // follow the platform. Otherwise the missing change is recorded as the user's own edit.
 func (e *editor) requireCurrent(ctx context.Context, a overridestate.App, key values.Path) error {
-	override := tree.At(a.Custom.Values, key)
-	if !overridestate.IsMergeable(override) || treediff.IsAbsent(tree.At(a.Managed.Values, key)) {
+	override := values.At(a.Custom.Values, key)
+	if !overridestate.IsMergeable(override) || treediff.IsAbsent(values.At(a.Managed.Values, key)) {
 		return nil
 	}
 	current, conflicts, err := e.rebase(ctx, a, key)

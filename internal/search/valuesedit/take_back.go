@@ -2,7 +2,6 @@ package valuesedit
 
 import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -11,7 +10,7 @@ import (
 // keeps e.App.Custom in step with the text.
 func (e *editor) takeBack(r overridestate.Restored) (err error) {
 	choices := r.In(e.Choices) // A copy of the choices, with the key's restored entry.
-	switch old := tree.At(e.App.Custom.Values, r.Key); {
+	switch old := values.At(e.App.Custom.Values, r.Key); {
 	case isSame(old, r.Value):
 		e.Clauses.Add("restore the entry in overrides.yaml for", e.name(r.Key))
 	case treediff.IsAbsent(r.Value):

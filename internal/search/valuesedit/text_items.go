@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -19,15 +18,15 @@ func (e ItemEdit) applyInText(root map[string]any, key values.Path, text string)
 	if !isList && !isBlank {
 		return nil, nil, e.errNotEditable(key, "is a text, and no YAML list")
 	}
-	withList := tree.With(root, key, items)
+	withList := values.With(root, key, items)
 	withList, changed, err = e.apply(withList)
 	if err != nil || changed == nil {
 		return root, nil, err
 	}
-	if left, _ := tree.At(withList, key).([]any); len(left) == 0 { // Write "", since a template would print [] among its own items.
-		return tree.With(root, key, ""), key, nil
+	if left, _ := values.At(withList, key).([]any); len(left) == 0 { // Write "", since a template would print [] among its own items.
+		return values.With(root, key, ""), key, nil
 	}
-	wanted := map[string]any{"items": tree.At(withList, key)}
+	wanted := map[string]any{"items": values.At(withList, key)}
 	revised, err := values.Marshal(wanted)
 	if !isBlank {
 		revised, err = values.Revise("", []byte(holder+text), wanted)
@@ -36,7 +35,7 @@ func (e ItemEdit) applyInText(root map[string]any, key values.Path, text string)
 	if err != nil || !keepsHolder {
 		return nil, nil, e.errNotEditable(key, "is a text whose lines cannot be changed for this edit alone")
 	}
-	return tree.With(root, key, lines), key, nil
+	return values.With(root, key, lines), key, nil
 }
 
 // listIn returns the list under "items", which must be the only key of the YAML document. For any other document, it returns

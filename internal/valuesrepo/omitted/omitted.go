@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/jsonnum"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -45,7 +44,7 @@ func eachComment(text string, visit func(number int, leaf values.Leaf)) {
 		}
 		var entry map[string]any
 		encoded, isOmitted := strings.CutPrefix(line, Intro)
-		if !isOmitted || jsonnum.NewDecoder(strings.NewReader(encoded)).Decode(&entry) != nil || len(entry) != 1 {
+		if !isOmitted || values.NewJSONDecoder(strings.NewReader(encoded)).Decode(&entry) != nil || len(entry) != 1 {
 			continue
 		}
 		for name, value := range entry {

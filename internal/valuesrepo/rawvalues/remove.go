@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -32,7 +31,7 @@ func Remove(doc *values.Document, text []byte, path values.Path) ([]byte, error)
 			parentLines = append(parentLines, line)
 		}
 	}
-	want := tree.Without(doc.Values, path)
+	want := values.Without(doc.Values, path)
 	name, ownLines := doc.Name, doc.OwnLines() // last use of doc, so it can be freed before the next parse
 	isJSON := values.IsJSON(name, text)
 	for _, edit := range []func() []byte{

@@ -7,7 +7,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/tree"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -77,7 +76,7 @@ func (t Tracer) overridden(below, user map[string]any, candidates []marker.Value
 			continue
 		}
 		value, _ := values.Lookup(below, key)
-		user = tree.With(user, key, value)
+		user = values.With(user, key, value)
 		lastKey = key
 	}
 	if values.Equal(user, below) {
@@ -96,7 +95,7 @@ func (t Tracer) overridden(below, user map[string]any, candidates []marker.Value
 //
 // The value may be an old or overridden value of key. Both managed and custom may be nil.
 func (t Tracer) In(managed, custom map[string]any, key values.Path, value any) mask.Contents {
-	alone := tree.Nested(key, value)
+	alone := values.Nested(key, value)
 	if t == nil {
 		var tokens []string
 		for _, v := range Suspects(alone) {
@@ -105,7 +104,7 @@ func (t Tracer) In(managed, custom map[string]any, key values.Path, value any) m
 		return mask.NewContents(tokens)
 	}
 	candidates := marker.Values(values.Plain(alone))
-	managedWithValue := tree.With(managed, key, value)
+	managedWithValue := values.With(managed, key, value)
 	withOverrides := values.Merge(managed, custom)
 	found := t.overridden(managedWithValue, withOverrides, candidates)
 	return mask.NewContents(marker.Texts(found))

@@ -1,10 +1,10 @@
-package deepcopy
+package values
 
 import "reflect"
 
-// Decoded returns a copy of a value of any type that JSON decodes into. Unlike a round trip, it tells an empty list from none. It
+// CopyDecoded returns a copy of a value of any type that JSON decodes into. Unlike a round trip, it tells an empty list from none. It
 // serves where copystructure would be no faster than parsing again.
-func Decoded[T any](value T) T {
+func CopyDecoded[T any](value T) T {
 	unshare(reflect.ValueOf(&value).Elem())
 	return value
 }

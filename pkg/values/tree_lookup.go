@@ -1,24 +1,23 @@
-package tree
+package values
 
 import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // At returns the value at a path, or treediff.Absent.
-func At(root map[string]any, path values.Path) any {
-	if value, found := values.Lookup(root, path); found {
+func At(root map[string]any, path Path) any {
+	if value, found := Lookup(root, path); found {
 		return value
 	}
 	return treediff.Absent{}
 }
 
-// Lookup is like values.Lookup, but the root may also be a list.
-func Lookup(root any, path values.Path) (any, bool) {
+// LookupInAny is like values.Lookup, but the root may also be a list.
+func LookupInAny(root any, path Path) (any, bool) {
 	const holder = "root"
-	return values.Lookup(map[string]any{holder: root}, slices.Concat(Path(holder), path))
+	return Lookup(map[string]any{holder: root}, slices.Concat(PathOf(holder), path))
 }
 
 // IsEmpty reports whether a value is treediff.Absent, null, or a map or list without entries. An empty string is a value.

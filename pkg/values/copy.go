@@ -1,12 +1,12 @@
 // Package deepcopy copies trees of map[string]any and []any. A copy shares no map and no list with its tree, and has no
 // nil map. Decoded does the same for typed values, but keeps nil maps.
-package deepcopy
+package values
 
-// Of returns a copy with the same values.
-func Of[T any](tree T) T { return Converted(tree, func(value any) any { return value }) }
+// Copy returns a copy with the same values.
+func Copy[T any](tree T) T { return CopyConverted(tree, func(value any) any { return value }) }
 
-// Converted returns a copy in which convert has replaced each value that is no map and no list.
-func Converted[T any](tree T, convert func(any) any) T {
+// CopyConverted returns a copy in which convert has replaced each value that is no map and no list.
+func CopyConverted[T any](tree T, convert func(any) any) T {
 	out, _ := copyValue(tree, convert, true).(T) // The assertion fails only for null, which stays.
 	return out
 }
