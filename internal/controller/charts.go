@@ -8,7 +8,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/trust"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -51,7 +51,7 @@ func newChartStore(cache, loginsDir string) (*chart.Store, error) {
 		registry = filepath.Join(loginsDir, pullSecretFile)
 	}
 	// Each login names its own host. The policy only keeps a host that a registry redirects to from asking for that login.
-	policy := trust.Only(func(string) bool { return true })
+	policy := fetch.TrustOnly(func(string) bool { return true })
 	remotes := gitrepo.NewRemotes(gitrepo.WithRemotesTrust(policy))
 	store := chart.NewStore(chart.WithTrust(policy), chart.WithGit(gitWithLogins{remotes, logins}), chart.WithCache(cache), chart.WithHelmConfig(repositories, registry))
 	return store, errors.Join(errGit, errRepositories)

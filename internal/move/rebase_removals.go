@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/stall"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -96,7 +96,7 @@ func managedOf(file string) (app.ID, bool) {
 func fetchUpstream(ctx context.Context, clone gitcmd.Git) error {
 	ctx, stop := context.WithTimeout(ctx, maxFetchTime)
 	defer stop()
-	_, err := stall.Run(ctx, 0, func(ctx context.Context, progress io.Writer) (string, error) {
+	_, err := fetch.UntilStalled(ctx, 0, func(ctx context.Context, progress io.Writer) (string, error) {
 		return clone.WithProgress(progress).Output(ctx, "fetch", "--progress")
 	})
 	return err

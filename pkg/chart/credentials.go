@@ -16,7 +16,6 @@ import (
 	"oras.land/oras-go/v2/registry/remote/credentials"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/trust"
 )
 
 // helmConfig holds the paths of Helm's credential files.
@@ -67,7 +66,7 @@ func (h helmConfig) resolveAlias(address string) (string, error) {
 
 // withTLS returns a client with the CA and the client certificate of a repository. Only trusted hosts get
 // the certificate.
-func withTLS(policy trust.Policy, client *http.Client, e *repo.Entry) (*http.Client, error) {
+func withTLS(policy fetch.Trust, client *http.Client, e *repo.Entry) (*http.Client, error) {
 	if e.CAFile == "" && e.CertFile == "" && !e.InsecureSkipTLSverify {
 		return client, nil
 	}
@@ -100,7 +99,7 @@ func withTLS(policy trust.Policy, client *http.Client, e *repo.Entry) (*http.Cli
 }
 
 // registryLogin returns the given credentials or, if they are nil, those saved by helm registry login or docker login.
-func (h helmConfig) registryLogin(policy trust.Policy, host string, user *url.Userinfo) (auth.CredentialFunc, error) {
+func (h helmConfig) registryLogin(policy fetch.Trust, host string, user *url.Userinfo) (auth.CredentialFunc, error) {
 	if password, _ := user.Password(); user != nil {
 		return auth.StaticCredential(host, auth.Credential{Username: user.Username(), Password: password}), nil
 	}

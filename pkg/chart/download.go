@@ -15,7 +15,6 @@ import (
 	"oras.land/oras-go/v2/registry/remote/retry"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/trust"
 )
 
 // maxDownload is the size limit of a package in bytes. The largest platform charts have about 1 MB.
@@ -24,7 +23,7 @@ const maxDownload = 100 << 20
 // withSafeRedirects returns a copy of a client that keeps credentials from other hosts.
 func withSafeRedirects(client *http.Client) *http.Client {
 	out := *client
-	out.CheckRedirect = trust.CheckRedirect
+	out.CheckRedirect = fetch.CheckRedirect
 	return &out
 }
 
@@ -35,7 +34,7 @@ func (t transport) RoundTrip(r *http.Request) (*http.Response, error) { return t
 
 // bounded returns a transport with the limits of time and size. It tries a request again after a 429 or a 5xx, as oras does.
 // All tries together have the time for which a server may be silent.
-func bounded(ctx context.Context, policy trust.Policy, client *http.Client, limit int64) transport {
+func bounded(ctx context.Context, policy fetch.Trust, client *http.Client, limit int64) transport {
 	retrying := *client
 	retrying.Transport = retry.NewTransport(client.Transport)
 	return func(request *http.Request) (*http.Response, error) {
@@ -52,7 +51,7 @@ func bounded(ctx context.Context, policy trust.Policy, client *http.Client, limi
 }
 
 // get downloads a file from a Helm repository. It uses Helm's getter, which decides which hosts get the credentials.
-func (s *Store) get(ctx context.Context, policy trust.Policy, entry *repo.Entry, address, accept string, limit int64) ([]byte, error) {
+func (s *Store) get(ctx context.Context, policy fetch.Trust, entry *repo.Entry, address, accept string, limit int64) ([]byte, error) {
 	client, err := withTLS(policy, s.http, entry)
 	if err != nil {
 		return nil, fmt.Errorf("%w: TLS files of Helm repository %q: %w", ErrUnreachable, entry.Name, err)

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/trust"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 )
 
@@ -94,7 +93,7 @@ func (s Source) misnamed() bool {
 type reference struct {
 	Source
 	byHelm bool // a dependency or a URL of an index, which Argo CD leaves to Helm
-	trust  trust.Policy
+	trust  fetch.Trust
 }
 
 // kind classifies the reference. To Helm, an oci:// URL is a registry, and the chart's name is appended to it.

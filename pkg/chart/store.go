@@ -14,7 +14,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/trust"
 )
 
 // Git fetches remote repos. pkg/gitrepo implements it.
@@ -38,7 +37,7 @@ type Store struct {
 	offline bool
 	hosts   func(url string) bool
 	helm    helmConfig
-	trust   trust.Policy
+	trust   fetch.Trust
 
 	trees *concurrent.Cache[string, *storedTree]
 	// run is for a context that has none.
@@ -82,7 +81,7 @@ func WithHelmConfig(repositories, registry string) Option {
 }
 
 // WithTrust limits which URLs get the user's credentials. The git client needs the same policy.
-func WithTrust(policy trust.Policy) Option { return func(s *Store) { s.trust = policy } }
+func WithTrust(policy fetch.Trust) Option { return func(s *Store) { s.trust = policy } }
 
 // NewStore returns a Store. It does no I/O.
 func NewStore(options ...Option) *Store {

@@ -18,7 +18,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/trust"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 )
 
@@ -35,14 +34,14 @@ var ErrNoRevision error = &remoteError{text: "the repo has no such branch, tag o
 type Remotes struct {
 	options []Option
 	limit   int64
-	trust   trust.Policy
+	trust   fetch.Trust
 }
 
 // RemotesOption configures NewRemotes.
 type RemotesOption func(*Remotes)
 
 // WithRemotesTrust limits which URLs get the user's credentials. Only this module can make a policy.
-func WithRemotesTrust(policy trust.Policy) RemotesOption {
+func WithRemotesTrust(policy fetch.Trust) RemotesOption {
 	return func(f *Remotes) { f.trust = policy }
 }
 
@@ -144,7 +143,7 @@ func (f *Remotes) connect(ctx context.Context, address, gitDir string, do func(c
 		return nil
 	case pinned && redirected.MatchString(err.Error()):
 		anonymous := *f
-		anonymous.trust = trust.Only(func(string) bool { return false })
+		anonymous.trust = fetch.TrustOnly(func(string) bool { return false })
 		if err := anonymous.connect(ctx, address, gitDir, do); err != nil {
 			return fmt.Errorf("the server redirects, so it got no credentials; use the URL that it redirects to: %w", err)
 		}

@@ -12,7 +12,6 @@ import (
 	"github.com/go-git/go-git/v5/plumbing/object"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/stall"
 )
 
 // abbreviated matches the revisions that Argo CD treats as abbreviated commit IDs.
@@ -24,7 +23,7 @@ func (r *Repo) fetchRevision(ctx context.Context, remote, revision string) (comm
 	wanted := revision
 	if objectID.MatchString(revision) {
 		err = r.fetch(ctx, remote, 1, revision+":"+fetchedRef)
-		if err != nil && !errors.Is(err, stall.ErrStalled) { // some servers refuse a fetch by ID
+		if err != nil && !errors.Is(err, fetch.ErrStalled) { // some servers refuse a fetch by ID
 			err = r.fetch(ctx, remote, 0, "+refs/heads/*:refs/heads/*", "+refs/tags/*:refs/tags/*")
 		}
 	} else if revision, _, err = r.resolveRemote(ctx, remote, revision); err == nil {

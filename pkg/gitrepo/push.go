@@ -16,7 +16,7 @@ import (
 	"github.com/go-git/go-git/v5/plumbing/transport"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/stall"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 )
 
 const (
@@ -131,7 +131,7 @@ func (p *push) withGit(ctx context.Context, commit string) error {
 	if hooked {
 		limit = hookTime
 	}
-	report, err := stall.Run(pushing, limit, func(ctx context.Context, progress io.Writer) (string, error) {
+	report, err := fetch.UntilStalled(pushing, limit, func(ctx context.Context, progress io.Writer) (string, error) {
 		return p.repo.git.WithProgress(progress).Output(ctx, "push", "--porcelain", "--progress", "--", p.remote, spec)
 	})
 	if err == nil {
@@ -189,7 +189,7 @@ func (p *push) hasBranchMoved(ctx context.Context, commit string) bool {
 
 // isCutOff reports whether a signal or a limit of time has ended a push, so that the server's answer is unknown.
 func isCutOff(ctx context.Context, err error) bool {
-	return ctx.Err() != nil || errors.Is(err, stall.ErrStalled)
+	return ctx.Err() != nil || errors.Is(err, fetch.ErrStalled)
 }
 
 // cutOffCause returns the error of a push that was cut off, in the words of a person who has pressed Ctrl-C.
@@ -223,7 +223,7 @@ func (p *push) withGoGit(ctx context.Context) error {
 	specs := []config.RefSpec{config.RefSpec(branchPrefix + p.head.Branch + ":" + branchPrefix + p.Branch)}
 	for _, address := range p.repo.pushURLs(p.remote) {
 		var packing writeFlag
-		_, err := stall.Run(pushing, p.repo.stallLimit, func(ctx context.Context, progress io.Writer) (string, error) {
+		_, err := fetch.UntilStalled(pushing, p.repo.stallLimit, func(ctx context.Context, progress io.Writer) (string, error) {
 			return "", p.repo.pushWithGoGit(ctx, progress, &packing, address, specs)
 		})
 		p.Already = errors.Is(err, gogit.NoErrAlreadyUpToDate)
@@ -260,7 +260,7 @@ func (r *Repo) pushWithGoGit(ctx context.Context, progress, packing io.Writer, a
 	var said gitcmd.Messages
 	options := &gogit.PushOptions{RefSpecs: specs, Progress: io.MultiWriter(&said, progress)}
 	if strings.HasPrefix(endpoint.Protocol, "http") {
-		options.Auth = &stall.HTTPLogin{User: endpoint.User, Password: endpoint.Password, Progress: progress}
+		options.Auth = &fetch.HTTPLogin{User: endpoint.User, Password: endpoint.Password, Progress: progress}
 	}
 	return said.Explain(r.goGitRemote(io.MultiWriter(progress, packing), address).PushContext(ctx, options))
 }

@@ -32,7 +32,7 @@ type Repo struct {
 	pushTries  int
 	now        func() time.Time
 	wait       time.Duration
-	stallLimit time.Duration // See stall.Run.
+	stallLimit time.Duration // See fetch.UntilStalled.
 
 	git       gitcmd.Git
 	config    gitconfig.Config

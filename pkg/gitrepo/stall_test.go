@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/stall"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 )
@@ -42,7 +42,7 @@ func wantStall(t *testing.T, reason string, call func(context.Context) error) {
 	t.Helper()
 	ctx, stop := context.WithTimeout(t.Context(), time.Minute)
 	defer stop()
-	wantError(t, reason, call(ctx), stall.ErrStalled)
+	wantError(t, reason, call(ctx), fetch.ErrStalled)
 }
 
 func TestSilentServerStalls(t *testing.T) {

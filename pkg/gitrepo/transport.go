@@ -17,7 +17,7 @@ import (
 	"github.com/go-git/go-git/v5/storage/filesystem"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/stall"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 )
 
 // Azure DevOps refuses a client without multi_ack, which go-git hides from every server's offer. go-git sends all its
@@ -58,7 +58,7 @@ func (s watchedStorage) PackfileWriter() (io.WriteCloser, error) {
 
 // listRemote returns the object IDs of a remote's refs by name. Annotated tags are resolved to their commits.
 func (r *Repo) listRemote(ctx context.Context, remote string) (map[string]string, error) {
-	ids, err := stall.Run(ctx, r.stallLimit, func(ctx context.Context, progress io.Writer) (map[string]string, error) {
+	ids, err := fetch.UntilStalled(ctx, r.stallLimit, func(ctx context.Context, progress io.Writer) (map[string]string, error) {
 		if r.git.Found() {
 			return r.listWithGit(ctx, progress, remote)
 		}
@@ -100,7 +100,7 @@ func (r *Repo) listWithGoGit(ctx context.Context, progress io.Writer, remote str
 
 // fetch fetches refspecs with the given history depth. A depth of 0 fetches the full history.
 func (r *Repo) fetch(ctx context.Context, remote string, depth int, specs ...string) error {
-	_, err := stall.Run(ctx, r.stallLimit, func(ctx context.Context, progress io.Writer) (string, error) {
+	_, err := fetch.UntilStalled(ctx, r.stallLimit, func(ctx context.Context, progress io.Writer) (string, error) {
 		if !r.git.Found() {
 			return "", r.fetchWithGoGit(ctx, progress, remote, depth, specs)
 		}

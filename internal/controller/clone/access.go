@@ -20,7 +20,7 @@ import (
 	"github.com/go-git/go-git/v5/plumbing/transport/ssh"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/stall"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 )
 
@@ -39,7 +39,7 @@ type remote struct {
 	endpoint   transport.Endpoint
 	client     transport.Transport
 	key        *ssh.PublicKeys // for SSH
-	login      stall.HTTPLogin // for HTTP
+	login      fetch.HTTPLogin // for HTTP
 	secrets    []string
 	stallLimit time.Duration
 }
@@ -77,7 +77,7 @@ func (r *remote) useHTTP(a Access, e *transport.Endpoint) error {
 	}
 	if login.Username != "" {
 		header := base64.StdEncoding.EncodeToString([]byte(login.Username + ":" + login.Password))
-		r.login = stall.HTTPLogin{User: login.Username, Password: login.Password}
+		r.login = fetch.HTTPLogin{User: login.Username, Password: login.Password}
 		r.secrets = []string{cmp.Or(login.Password, login.Username), header}
 	}
 	e.User, e.Password, e.CaBundle, e.Path = "", "", a.CA, strings.TrimSuffix(e.Path, "/")
@@ -122,7 +122,7 @@ func (r *remote) useSSH(a Access, e *transport.Endpoint, dir string) error {
 
 // explain returns an error with the next step, if one is known. It wraps no error that can quote credentials.
 func (r *remote) explain(err error) error {
-	if errors.Is(err, stall.ErrStalled) {
+	if errors.Is(err, fetch.ErrStalled) {
 		return fmt.Errorf("%s: %w; check the server, and the network to it", r.url, err)
 	}
 	text := gitcmd.Quote(withReason(err), r.secrets...)

@@ -21,7 +21,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/stall"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
@@ -45,7 +45,7 @@ type Clone struct {
 	now func() time.Time
 
 	maxFileSize int64
-	stallLimit  time.Duration // Only tests set it; see stall.Run.
+	stallLimit  time.Duration // Only tests set it; see fetch.UntilStalled.
 
 	mu      sync.Mutex
 	remote  *remote
@@ -92,7 +92,7 @@ func (c *Clone) Sync(ctx context.Context, a Access) (commit string, err error) {
 	grown := c.updates >= maxUpdates || c.growth > maxGrowth
 	fresh := c.base.IsZero() || grown || r.url != c.remote.url || r.branch != c.remote.branch
 	err = c.sync(ctx, r, fresh)
-	if err != nil && !fresh && c.base.IsZero() && !errors.Is(err, stall.ErrStalled) {
+	if err != nil && !fresh && c.base.IsZero() && !errors.Is(err, fetch.ErrStalled) {
 		err = c.sync(ctx, r, true) // the folder may be damaged
 	}
 	if err != nil {

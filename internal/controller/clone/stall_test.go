@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/stall"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 )
@@ -69,7 +69,7 @@ func (f *fixture) wantStall(call func(context.Context) error) {
 	defer stop()
 	err := call(ctx)
 	f.wantError(err, "the git server has stalled: no progress for 3s")
-	if !errors.Is(err, stall.ErrStalled) || ctx.Err() != nil {
+	if !errors.Is(err, fetch.ErrStalled) || ctx.Err() != nil {
 		f.t.Errorf("got %v, want ErrStalled before the deadline", err)
 	}
 }

@@ -18,7 +18,7 @@ import (
 	"github.com/go-git/go-git/v5/storage/filesystem"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/stall"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 )
 
 const (
@@ -30,7 +30,7 @@ const (
 // each push, and cannot require the remote's head to be the one that a plan was based on.
 type session struct {
 	transport.Session
-	login      stall.HTTPLogin
+	login      fetch.HTTPLogin
 	offers     *capability.List
 	head       plumbing.Hash
 	stallLimit time.Duration
@@ -108,7 +108,7 @@ func transfer[T any](ctx context.Context, s *session, do func(context.Context, t
 	defer stop()
 	connection := s.Session
 	s.Session = nil
-	return stall.Run(ctx, s.stallLimit, func(ctx context.Context, progress io.Writer) (T, error) {
+	return fetch.UntilStalled(ctx, s.stallLimit, func(ctx context.Context, progress io.Writer) (T, error) {
 		defer connection.Close() //nolint:errcheck // the result is known by then
 		return do(ctx, connection, progress)
 	})

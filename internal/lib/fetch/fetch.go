@@ -12,7 +12,6 @@ import (
 	"github.com/Masterminds/semver/v3"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/stall"
 )
 
 const (
@@ -69,7 +68,7 @@ func From[T any](ctx context.Context, repository, subject string, download func(
 	ctx, cancel := context.WithTimeout(ctx, TimeLimit)
 	defer cancel()
 	result, err = download(ctx)
-	if errors.Is(err, ErrSilent) || errors.Is(err, stall.ErrStalled) {
+	if errors.Is(err, ErrSilent) || errors.Is(err, ErrStalled) {
 		run.silent.Store(repository, err)
 	}
 	return result, err

@@ -11,7 +11,6 @@ import (
 	"path"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/trust"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
@@ -77,7 +76,7 @@ func download(ctx context.Context, address string) ([]byte, error) {
 	if err != nil {
 		return nil, errors.New("it is not a valid URL")
 	}
-	response, err := fetch.Do(ctx, &http.Client{CheckRedirect: trust.CheckRedirect}, request)
+	response, err := fetch.Do(ctx, &http.Client{CheckRedirect: fetch.CheckRedirect}, request)
 	if err != nil {
 		return nil, err
 	}

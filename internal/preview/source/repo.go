@@ -15,7 +15,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/trust"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
@@ -176,7 +176,7 @@ func sameFolder(a, b string) bool {
 // newStore returns a store that takes the revision of a git source for the folder to read it from. It sends
 // credentials only to the hosts that the base names.
 func (r *Repo) newStore() *chart.Store {
-	policy := trust.Only(r.trusts)
+	policy := fetch.TrustOnly(r.trusts)
 	options := []chart.Option{
 		chart.WithTrust(policy), chart.WithGit(gitrepo.NewRemotes(gitrepo.WithRemotesTrust(policy))), chart.WithCache(r.CacheDir()),
 		chart.WithHosts(r.mayContact),

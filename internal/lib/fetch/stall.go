@@ -1,5 +1,5 @@
 // Package stall ends a git transfer that has stopped making progress, and lets a slow one go on.
-package stall
+package fetch
 
 import (
 	"cmp"
@@ -22,10 +22,10 @@ const (
 // ErrStalled means that a transfer was ended because it made no progress.
 var ErrStalled = errors.New("the git server has stalled")
 
-// Run calls transfer, and cancels it once it has written nothing to progress for the time limit, which is 40 seconds if
+// UntilStalled calls transfer, and cancels it once it has written nothing to progress for the time limit, which is 40 seconds if
 // it is 0. The error is then ErrStalled. go-git's SSH client can block whatever its context says, so a transfer that
 // does not return soon after a cancellation is left behind. It must therefore not change its caller's variables.
-func Run[T any](ctx context.Context, limit time.Duration, transfer func(ctx context.Context, progress io.Writer) (T, error)) (T, error) {
+func UntilStalled[T any](ctx context.Context, limit time.Duration, transfer func(ctx context.Context, progress io.Writer) (T, error)) (T, error) {
 	limit = cmp.Or(limit, defaultLimit)
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)

@@ -1,4 +1,4 @@
-package stall_test
+package fetch_test
 
 import (
 	"context"
@@ -8,7 +8,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/stall"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 )
 
 //test:race
@@ -19,11 +19,11 @@ func TestRun(t *testing.T) {
 		want     error
 		took     time.Duration
 	}{
-		"Silent": {reason: "a silent transfer ends within a minute", want: stall.ErrStalled, took: 40 * time.Second, transfer: func(ctx context.Context, _ io.Writer) error {
+		"Silent": {reason: "a silent transfer ends within a minute", want: fetch.ErrStalled, took: 40 * time.Second, transfer: func(ctx context.Context, _ io.Writer) error {
 			<-ctx.Done()
 			return ctx.Err()
 		}},
-		"Deaf": {reason: "so does one that ignores its context", want: stall.ErrStalled, took: 45 * time.Second, transfer: func(context.Context, io.Writer) error {
+		"Deaf": {reason: "so does one that ignores its context", want: fetch.ErrStalled, took: 45 * time.Second, transfer: func(context.Context, io.Writer) error {
 			time.Sleep(time.Hour)
 			return nil
 		}},
@@ -42,7 +42,7 @@ func TestRun(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				start := time.Now()
-				_, err := stall.Run(t.Context(), 0, func(ctx context.Context, progress io.Writer) (int, error) { return 0, test.transfer(ctx, progress) })
+				_, err := fetch.UntilStalled(t.Context(), 0, func(ctx context.Context, progress io.Writer) (int, error) { return 0, test.transfer(ctx, progress) })
 				if took := time.Since(start); !errors.Is(err, test.want) || took != test.took {
 					t.Errorf("%s\ngot %v after %s, want %v after %s", test.reason, err, took, test.want, test.took)
 				}
