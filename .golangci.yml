@@ -59,7 +59,7 @@ linters:
             - "!**/internal/valuesrepo/helmfileinput/*.go"
             - "!**/pkg/yamltext/*.go"
             - "!**/pkg/config/*.go"
-            - "!**/pkg/secret/*.go"
+            - "!**/internal/model/secret/*.go"
             - "!**/pkg/values/*.go"
             - "!**/internal/render/appset/functions.go"
             - "!**/internal/render/kustomize/parse.go"
@@ -68,13 +68,13 @@ linters:
             - "!**/internal/lib/limit/yaml.go"
             - "!**/internal/model/anchors/anchors.go"
             - "!**/pkg/treediff/structure.go"
-            - "!**/pkg/manifest/split.go"
+            - "!**/internal/model/manifest/split.go"
           deny:
             - {pkg: go.yaml.in/yaml, desc: *confined}
             - {pkg: k8s.io/apimachinery/pkg/util/yaml, desc: *confined}
             - {pkg: sigs.k8s.io/yaml, desc: *confined}
         jsonschema:
-          files: [*all, "!**/pkg/schema/*.go"]
+          files: [*all, "!**/internal/model/schema/*.go"]
           deny: [{pkg: github.com/santhosh-tekuri/jsonschema, desc: *confined}]
         errgroup:
           files: [*all, "!$test", "!**/internal/lib/concurrent/*.go"]
@@ -83,13 +83,13 @@ linters:
           files: [*all, "!**/internal/render/runner/*.go"]
           deny: [{pkg: github.com/google/go-jsonnet, desc: *confined}]
         gitleaks:
-          files: [*all, "!**/pkg/secret/*.go"]
+          files: [*all, "!**/internal/model/secret/*.go"]
           deny: [{pkg: github.com/zricethezav/gitleaks, desc: *confined}, {pkg: github.com/pelletier/go-toml, desc: *confined}]
         gitleaks-engine:
-          files: ["**/pkg/secret/*.go", "!$test"]
+          files: ["**/internal/model/secret/*.go", "!$test"]
           deny: [{pkg: github.com/zricethezav/gitleaks/v8/detect, desc: "only tests run the engine; see docs/design/secrets.md"}]
         gitops-engine:
-          files: [*all, "!**/pkg/manifest/*.go"]
+          files: [*all, "!**/internal/model/manifest/*.go"]
           deny: [{pkg: github.com/argoproj/gitops-engine, desc: *confined}]
         oci:
           files: [*all, "!**/pkg/chart/*.go"]
@@ -197,7 +197,7 @@ linters:
             - "**/pkg/admission/*.go"
             - "**/pkg/app/*.go"
             - "**/pkg/argocd/*.go"
-            - "**/pkg/artifact/*.go"
+            - "**/internal/model/artifact/*.go"
             - "**/pkg/catalog/*.go"
             - "**/pkg/check/*.go"
             - "**/pkg/config/*.go"
@@ -208,11 +208,11 @@ linters:
             - "**/pkg/origin/*.go"
             - "**/pkg/preflight/*.go"
             - "**/pkg/scan/*.go"
-            - "**/pkg/schema/*.go"
-            - "**/pkg/secret/*.go"
+            - "**/internal/model/schema/*.go"
+            - "**/internal/model/secret/*.go"
             - "**/pkg/settings/*.go"
-            - "**/pkg/stream/*.go"
-            - "**/pkg/submission/*.go"
+            - "**/internal/model/stream/*.go"
+            - "**/internal/model/submission/*.go"
             - "**/pkg/valuefile/*.go"
             - "**/pkg/values/*.go"
             - "!$test"

@@ -4,10 +4,10 @@ import (
 	"context"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/release"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
-	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 )
 
 // addHelmfile adds --helmfile. It starts a program, so it has no default in .apl.yaml, which a change can edit.

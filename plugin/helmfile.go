@@ -8,9 +8,9 @@ import (
 	"path/filepath"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/release"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/helmfileinput"
-	"github.com/kubectl-apl/kubectl-apl/pkg/release"
-	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
 // runHelmfile runs helmfile in the given checkout against the values repo. It returns the releases and managed values.

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/schema"
 )
 
 func TestChartNamesServedMetrics(t *testing.T) {

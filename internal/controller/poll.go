@@ -8,7 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
-	"github.com/kubectl-apl/kubectl-apl/pkg/submission"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/submission"
 )
 
 // poll starts a round when the branch has a new commit, the git Secret names another one, or a submission has changed.

@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/previewtest"
-	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
 func TestSecretOfAnotherAppsKustomizationIsMasked(t *testing.T) {

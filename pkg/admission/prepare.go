@@ -3,9 +3,9 @@ package admission
 import (
 	"context"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
-	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
 // Prepare compiles the schemas of c one by one, so that requests need not wait, and evicts all other schemas from the

@@ -7,7 +7,7 @@ import (
 	"io"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/stream"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/stream"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 

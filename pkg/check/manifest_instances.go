@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/instances"
-	"github.com/kubectl-apl/kubectl-apl/pkg/stream"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/stream"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 

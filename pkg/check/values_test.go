@@ -183,7 +183,7 @@ func TestValues(t *testing.T) {
 	}
 }
 
-// TestSecretSays holds what a finding about a secret says: pkg/secret's rule, and the exception that would accept it.
+// TestSecretSays holds what a finding about a secret says: internal/model/secret's rule, and the exception that would accept it.
 func TestSecretSays(t *testing.T) {
 	r := web("", "db:\n  \"pass word\":\n    password: Zq8-plain-2024\n", "", "")
 	list := r.run(t, check.Options{}, check.RuleSecret)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"text/template"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/artifactapps"
@@ -15,7 +16,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
 // chart locates and loads the chart of an Application.

@@ -4,17 +4,17 @@
 //
 // A chart's interface is its values.schema.json, or its values.yaml if it has no schema, plus the interfaces of its
 // subcharts under their keys. Value files are checked as Helm checks them: they are coalesced with the chart's defaults
-// (pkg/chart) and validated against the schemas (pkg/schema).
+// (pkg/chart) and validated against the schemas (internal/model/schema).
 package drift
 
 import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/schema"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
-	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
 // Input holds the charts and the value files that Compare checks.
@@ -109,7 +109,7 @@ type Change struct {
 	Text    string `json:"text"`
 }
 
-// Kind classifies a Change. It extends the kinds of pkg/schema.
+// Kind classifies a Change. It extends the kinds of internal/model/schema.
 type Kind string
 
 // The kinds of changes.

@@ -7,13 +7,13 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
-	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
 // APIVersion and PlanKind identify the JSON and YAML format of a Plan. Within a version, fields may be added but keep
@@ -23,7 +23,7 @@ const (
 	PlanKind   = "ExportPlan"
 )
 
-// The rule IDs of export findings. A plan can also contain findings with the rules of pkg/secret and, for a values
+// The rule IDs of export findings. A plan can also contain findings with the rules of internal/model/secret and, for a values
 // repo, of pkg/check.
 const (
 	// RuleFile reports an existing file that differs from the object and was written or edited outside export.
@@ -116,7 +116,7 @@ type Object struct {
 	body []byte         // the declared form as YAML
 }
 
-// Plan lists the action for each object. It contains no secret values, except publicly known ones (see pkg/secret).
+// Plan lists the action for each object. It contains no secret values, except publicly known ones (see internal/model/secret).
 type Plan struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`

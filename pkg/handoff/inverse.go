@@ -7,9 +7,9 @@ import (
 	"slices"
 	"unicode/utf8"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
 // maxCommand limits the size of a patch in a printed command. A terminal in canonical mode truncates longer lines.

@@ -8,11 +8,11 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/release"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/handover"
-	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 )
 
 // testCorpus takes the Applications of a real platform, whose objects are not there: all of its own -artifacts Applications go,

@@ -12,10 +12,10 @@ import (
 
 	"sigs.k8s.io/yaml"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/release"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
-	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 )
 
 // BenchmarkPlanCorpus measures the plan of a real platform beside one parse of its input.

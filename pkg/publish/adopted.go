@@ -1,9 +1,9 @@
 package publish
 
 import (
+	"github.com/kubectl-apl/kubectl-apl/internal/model/release"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
-	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 )
 
 // Adopted returns the -artifacts releases whose objects are already in the repo, according to the labels in its

@@ -1,8 +1,8 @@
 package remove
 
 import (
+	"github.com/kubectl-apl/kubectl-apl/internal/model/release"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 )
 
 // FromRegistry returns a Gate that reports an app as enabled if the registry would install its release. An unlisted app

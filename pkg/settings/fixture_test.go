@@ -10,7 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// passwords stands in for pkg/secret: a secret is what a key called password holds, and a word that begins with "s3cret".
+// passwords stands in for internal/model/secret: a secret is what a key called password holds, and a word that begins with "s3cret".
 type passwords struct{}
 
 func (p *passwords) Knows(rule string) bool { return rule == "password" }

@@ -5,12 +5,12 @@ import (
 	"context"
 	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/artifact"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
 // State is an app on one side of a change. The zero value is a side that lacks the app.

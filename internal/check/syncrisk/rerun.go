@@ -3,8 +3,8 @@ package syncrisk
 import (
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
 // rerunBy returns the unchanged objects that a sync deletes and creates again, because other objects of the app are

@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
 // resent returns the unchanged objects that are refused because the app gets another way of applying them.

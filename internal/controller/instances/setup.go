@@ -26,9 +26,9 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/apps"
 	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/ops"
+	vendor "github.com/kubectl-apl/kubectl-apl/internal/model/schema"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
-	vendor "github.com/kubectl-apl/kubectl-apl/pkg/schema"
-	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
 // recheck is the polling interval for objects that are not watched: a missing CRD, a ConfigMap, a Backup.

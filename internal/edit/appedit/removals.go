@@ -5,7 +5,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/removals"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/livefields"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 )
 
 // FindRemovals reports whether the edit removes a field or an object that the platform's installer would create, and

@@ -3,8 +3,8 @@ package objects
 import (
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
 func TestPlainKind(t *testing.T) {

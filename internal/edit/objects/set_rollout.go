@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
 // This file keeps set replicas from starting a Deployment that a Rollout only takes its template from.

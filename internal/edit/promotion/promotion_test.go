@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
 // app reads words of the form [KIND:]WORKLOAD/CONTAINER=IMAGE. The name of an init container begins with "init".

@@ -13,9 +13,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/podsecurity"
 	kinds "github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
 // podFrom returns a pod as the controller of a workload makes it. It leaves out what no level looks at, and what the

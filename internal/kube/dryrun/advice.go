@@ -3,8 +3,8 @@ package dryrun
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/artifact"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 )
 
 // MindData ends advice to delete objects whose kinds are not known.

@@ -2,7 +2,7 @@ package workload
 
 import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 )
 
 // ContainerImage is an image as a manifest has it, with the name of its container.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 )
 
 // Part returns the name of the object's part that the name stands for, such as activator for one of its pods. It returns

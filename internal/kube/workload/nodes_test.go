@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 )
 
 func parse(t *testing.T, text string) manifest.Object {

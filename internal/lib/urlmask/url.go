@@ -1,5 +1,5 @@
 // Package urlmask masks credentials in URLs and in the output of other programs. It does not search values for secrets;
-// pkg/secret does.
+// internal/model/secret does.
 package urlmask
 
 import (

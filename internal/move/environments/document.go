@@ -12,7 +12,7 @@ const wholeFile = -1
 // separator matches the line that starts a YAML document. Such a line is never part of a scalar.
 var separator = regexp.MustCompile(`(?m)^---([ \t\r#]|$)`)
 
-// document is one YAML document, with the text around it. Unlike pkg/stream, it keeps every byte, for editing.
+// document is one YAML document, with the text around it. Unlike internal/model/stream, it keeps every byte, for editing.
 type document struct{ before, text, after []byte }
 
 func documents(text []byte) (list []document) {

@@ -9,10 +9,10 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/previewtest"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
 // ownerCase is a change, and the owners that are assumed for it. Each side of an owner lists its ConfigMaps.

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"iter"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/stream"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/stream"
 )
 
 // DocumentsIn yields the documents of a file that are maps, with their values. It passes over each other document, and reports no error.

@@ -2,9 +2,9 @@ package effect
 
 import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
 // awaitCorrection adds a condition to the risks of an app's objects, if they follow from a manifest of the app or of an

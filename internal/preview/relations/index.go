@@ -10,13 +10,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/imageupdater"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/references"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/artifact"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
-	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
 // index finds the objects of any app on demand. It is safe for concurrent use.

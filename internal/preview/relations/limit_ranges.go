@@ -9,8 +9,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/limitrange"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
 // findChangedRanges returns the namespaces in which the change adds, edits or removes a LimitRange.

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 )
 
 // compareReseeded counts the random fields. If the sides seem equal, it also compares them with the second seed, which

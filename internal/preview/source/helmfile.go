@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/release"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/release"
 )
 
 // helmfileTimeout limits each command of helmfile, whose input is untrusted.

@@ -3,8 +3,8 @@ package proof
 import (
 	"fmt"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
 // Prepare lets the side render although its schema has a remote reference; see helmtemplate.Input.Prepare.

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"text/template"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 )
 
 // Render renders something with the given template functions in place of the usual ones. It can run repeatedly.

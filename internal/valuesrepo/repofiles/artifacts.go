@@ -3,10 +3,10 @@ package repofiles
 import (
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/release"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
-	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 )
 
 // HasArtifactApps reports whether an -artifacts release has moved to the repo as an app, so that the others follow. The
