@@ -196,7 +196,7 @@ linters:
           files:
             - "**/pkg/admission/*.go"
             - "**/pkg/app/*.go"
-            - "**/pkg/argocd/*.go"
+            - "**/internal/model/argocd/*.go"
             - "**/internal/model/artifact/*.go"
             - "**/pkg/catalog/*.go"
             - "**/pkg/check/*.go"

@@ -5,7 +5,7 @@ package config_test
 import (
 	"pgregory.net/rapid"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 )
 
 func names() []string {

@@ -13,7 +13,7 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
@@ -93,7 +93,7 @@ func (c *chartCheckout) read(ctx context.Context, revision string, store *chart.
 		return ""
 	}
 	if found.problem != "" {
-		c.warn("%s; using its files as they are, so results may not hold for %s", found.problem, appspec.ShortRevision(revision))
+		c.warn("%s; using its files as they are, so results may not hold for %s", found.problem, argocd.ShortRevision(revision))
 	}
 	return c.dir
 }
@@ -109,7 +109,7 @@ type mismatch struct {
 
 // compare returns how the checkout differs from a revision.
 func (c *chartCheckout) compare(ctx context.Context, revision string) mismatch {
-	name := appspec.ShortRevision(revision)
+	name := argocd.ShortRevision(revision)
 	subject := "the checkout " + c.dir
 	if c.root == "" { // The folder is not a git clone.
 		return c.comparePackage(name)
@@ -135,7 +135,7 @@ func (c *chartCheckout) compare(ctx context.Context, revision string) mismatch {
 // resolve returns the commit of a revision, or "". HEAD counts as a branch.
 // It prefers a remote branch to a local one, to match Argo CD.
 func (c *chartCheckout) resolve(ctx context.Context, revision string) (commit string, isBranch bool) {
-	name := appspec.ShortRevision(revision)
+	name := argocd.ShortRevision(revision)
 	refs := []string{"refs/tags/" + name, "refs/remotes/origin/" + name, "refs/heads/" + name}
 	switch {
 	case strings.HasPrefix(revision, "refs/heads/"):

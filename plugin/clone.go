@@ -8,10 +8,9 @@ import (
 	"net/url"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -58,7 +57,7 @@ func cloneLine(repo argocd.ValuesRepo, apps []*argocd.Application) string {
 		address = u.String()
 	}
 	branch := ""
-	if name := appspec.ShortRevision(repo.Revision); name != "HEAD" {
+	if name := argocd.ShortRevision(repo.Revision); name != "HEAD" {
 		branch = "--branch " + phrase.ShellQuote(name) + " "
 	}
 	return "git clone " + branch + phrase.ShellQuote(address) + " values" + note

@@ -13,14 +13,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/argoproject"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/clustersecret"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -122,9 +121,9 @@ func (c *command) addPlainFacts(ctx context.Context, out *facts.Cluster, file st
 func addKind(o *facts.Cluster, kind, name string, text []byte) (int, error) {
 	switch kind {
 	case "Secret":
-		found := clustersecret.Read(text)
-		isReplaced := func(old clustersecret.Cluster) bool {
-			return o.Recording != "" && slices.ContainsFunc(found, func(c clustersecret.Cluster) bool { return c.Name == old.Name })
+		found := argocd.ReadClusters(text)
+		isReplaced := func(old argocd.Cluster) bool {
+			return o.Recording != "" && slices.ContainsFunc(found, func(c argocd.Cluster) bool { return c.Name == old.Name })
 		}
 		o.Clusters = append(slices.DeleteFunc(o.Clusters, isReplaced), found...)
 		return len(found), nil

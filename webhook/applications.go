@@ -7,9 +7,8 @@ import (
 	admissionv1 "k8s.io/api/admission/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/admission"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -42,7 +41,7 @@ func (applications) review(_ context.Context, request *admissionv1.AdmissionRequ
 func isArgoDiff(request *admissionv1.AdmissionRequest) bool {
 	var options struct{ FieldManager string }
 	return request.DryRun != nil && *request.DryRun &&
-		json.Unmarshal(request.Options.Raw, &options) == nil && options.FieldManager == appspec.FieldManager
+		json.Unmarshal(request.Options.Raw, &options) == nil && options.FieldManager == argocd.FieldManager
 }
 
 // readApplication decodes an Application, preserving the digits of numbers. It skips status and operation, which can be

@@ -3,7 +3,7 @@ package webhook
 import (
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 )
 
 // edit changes an Application.

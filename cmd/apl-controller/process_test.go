@@ -27,7 +27,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/controller"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 )
@@ -135,7 +135,7 @@ func (p *process) proxy(config *rest.Config) http.HandlerFunc {
 
 // upgradeStep tells apart the writes that an upgrade makes to the same object.
 func upgradeStep(body string) string {
-	switch pauses := strings.Contains(body, appspec.Paused); {
+	switch pauses := strings.Contains(body, argocd.Paused); {
 	case pauses && !strings.Contains(body, "Unknown"):
 		return "/release"
 	case pauses && strings.Contains(body, `\"path\"`):

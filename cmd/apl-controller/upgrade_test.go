@@ -16,10 +16,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -96,7 +95,7 @@ func (u upgrade) awaitCommit() {
 func (u upgrade) paused() []string {
 	return slices.DeleteFunc(movedApps(), func(release string) bool {
 		live := u.live(release)
-		return live.Annotation(appspec.SkipReconcile)+live.Annotation(appspec.Paused) == ""
+		return live.Annotation(argocd.SkipReconcile)+live.Annotation(argocd.Paused) == ""
 	})
 }
 
@@ -159,7 +158,7 @@ func testOneStep(u upgrade) {
 	u.awaitPaused("cache", "web") // The held app is released on its old chart.
 	u.wantNoMixture()
 	u.finish()
-	if u.live("web").Annotation(appspec.Refresh) == "" {
+	if u.live("web").Annotation(argocd.Refresh) == "" {
 		u.t.Error("the released app is not refreshed")
 	}
 	await.Until(u.t, "the state", func() bool { return len(u.state().Held) == 1 })
@@ -172,7 +171,7 @@ func testOneStep(u upgrade) {
 }
 
 func testForeignPause(u upgrade) {
-	u.patch("shop-cache", `{"metadata": {"annotations": {"`+appspec.SkipReconcile+`": "true"}}}`)
+	u.patch("shop-cache", `{"metadata": {"annotations": {"`+argocd.SkipReconcile+`": "true"}}}`)
 	u.platform.run(nil)
 	u.setStatus("deploying")
 	u.awaitPaused(movedApps()...)
@@ -180,11 +179,11 @@ func testForeignPause(u upgrade) {
 	u.awaitCommit()
 	u.syncRoot()
 	u.awaitPaused("cache")
-	if live := u.live("cache"); live.Annotation(appspec.Paused) != "" || live.Reported().Sync != "Synced" {
+	if live := u.live("cache"); live.Annotation(argocd.Paused) != "" || live.Reported().Sync != "Synced" {
 		u.t.Error("the controller has changed an app that someone else had paused")
 	}
-	u.want(1, "status shop/cache", "someone has set "+appspec.SkipReconcile)
-	u.patch("shop-cache", `{"metadata": {"annotations": {"`+appspec.SkipReconcile+`": null}}}`)
+	u.want(1, "status shop/cache", "someone has set "+argocd.SkipReconcile)
+	u.patch("shop-cache", `{"metadata": {"annotations": {"`+argocd.SkipReconcile+`": null}}}`)
 }
 
 // testOperatorCrashes also covers a pre hook, which waits for Synced before the operator writes.

@@ -10,11 +10,10 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -90,7 +89,7 @@ func trim(object any) (any, error) {
 	}
 	delete(a.Object, "operation")
 	metadata := kubefields.NestedMap(a.Object, "metadata")
-	keepOnly(kubefields.NestedMap(metadata, "annotations"), appspec.SkipReconcile, appspec.Paused, appspec.Suspended, appspec.Refreshed)
+	keepOnly(kubefields.NestedMap(metadata, "annotations"), argocd.SkipReconcile, argocd.Paused, argocd.Suspended, argocd.Refreshed)
 	metadata["managedFields"] = slices.DeleteFunc(kubefields.Nested[[]any](metadata, "managedFields"), func(entry any) bool {
 		return kubefields.NestedString(entry, "manager") != operator.Manager
 	})

@@ -14,9 +14,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 // maxSettle limits how long continuous writes can postpone a round.
@@ -64,7 +63,7 @@ func (w *watch) handler() handler.Funcs {
 			if liveFieldsDiffer(old, now) {
 				w.store(now)
 			}
-			if old.GetAnnotations()[appspec.Suspended] != "" && now.GetAnnotations()[appspec.Suspended] == "" {
+			if old.GetAnnotations()[argocd.Suspended] != "" && now.GetAnnotations()[argocd.Suspended] == "" {
 				w.noteResumed(now.GetName())
 				q.Add(reconcile.Request{})
 			}

@@ -7,9 +7,8 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -30,7 +29,7 @@ func (r *run) checkDestination(ctx context.Context, rootApp, name string) error 
 		return fmt.Errorf("Argo CD now reads %s, but this clone's Application files name %s, so nothing was written; first run: %s", //nolint:staticcheck // It is a name.
 			reads, named, reads.SwitchCommand(git, named))
 	}
-	branch, pushed := appspec.ShortRevision(named.Revision), r.branch.Upstream.Branch
+	branch, pushed := argocd.ShortRevision(named.Revision), r.branch.Upstream.Branch
 	switch {
 	case !named.Differs(liveapps.Branch{Revision: pushed}):
 	case r.write.Wait:

@@ -7,10 +7,9 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/compareoptions"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
@@ -110,9 +109,9 @@ func (m *migration) planRemedy(ctx context.Context) (*remedy, error) {
 	if err != nil {
 		return nil, err
 	}
-	options := compareoptions.WithStatus(current[compareoptions.Key])
-	r := &remedy{current: current, options: compareoptions.Text(options)}
-	owner := compareoptions.Owner(m.input.Applications)
+	options := argocd.WithStatus(current[argocd.CompareOptionsKey])
+	r := &remedy{current: current, options: argocd.CompareOptionsText(options)}
+	owner := argocd.CompareOptionsOwner(m.input.Applications)
 	if owner == nil {
 		return r, nil
 	}
@@ -133,9 +132,9 @@ func (m *migration) readArgoSettings(ctx context.Context) (map[string]string, er
 			return nil, errNeedsCluster
 		}
 		// A recording has only the compare options. They are enough for a plan that is not pushed.
-		return map[string]string{compareoptions.Key: m.input.Cluster.ArgoCD.CompareOptions}, nil
+		return map[string]string{argocd.CompareOptionsKey: m.input.Cluster.ArgoCD.CompareOptions}, nil
 	}
-	configMap, err := m.client.ConfigMap(ctx, m.Namespace, compareoptions.ConfigMap)
+	configMap, err := m.client.ConfigMap(ctx, m.Namespace, argocd.SettingsConfigMap)
 	if err != nil {
 		return nil, err
 	}
@@ -183,6 +182,6 @@ func (m *migration) settingsWith(options string) ([]byte, error) {
 		return nil, err
 	}
 	added := map[string]any{}
-	values.Put(added, values.Path{}.Key("spec").Key("_rawValues").Key("configs").Key("cm").Key(compareoptions.Key), options)
+	values.Put(added, values.Path{}.Key("spec").Key("_rawValues").Key("configs").Key("cm").Key(argocd.CompareOptionsKey), options)
 	return values.Revise(argoSettingsFile, text, values.Merge(settings.Values, added))
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/compareoptions"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -46,7 +46,7 @@ func (m *migration) applyRemedy(ctx context.Context, r *remedy) (string, error) 
 // excuseOwnSync drops the warning that Argo CD's own app is syncing, because the remedy has started that sync.
 func excuseOwnSync(plan *migrate.Plan) {
 	for i := range plan.Apps {
-		if a := &plan.Apps[i]; a.Application == compareoptions.Application {
+		if a := &plan.Apps[i]; a.Application == argocd.OwnApplication {
 			a.Findings = slices.DeleteFunc(a.Findings, func(f finding.Finding) bool { return f.Rule == "app-syncing" })
 		}
 	}
@@ -72,14 +72,14 @@ func (m *migration) settingsChange(r *remedy) ([]gitrepo.Change, error) {
 
 // patchOptions fails if the data of argocd-cm has changed since it was read.
 func (m *migration) patchOptions(ctx context.Context, r *remedy) error {
-	patch := []cluster.Operation{cluster.Test(r.current, "data"), cluster.Add(r.options, "data", compareoptions.Key)}
+	patch := []cluster.Operation{cluster.Test(r.current, "data"), cluster.Add(r.options, "data", argocd.CompareOptionsKey)}
 	if len(r.current) == 0 { // The API server omits empty data, and lets a missing field equal null.
-		patch = []cluster.Operation{cluster.Test(nil, "data"), cluster.Add(map[string]string{compareoptions.Key: r.options}, "data")}
+		patch = []cluster.Operation{cluster.Test(nil, "data"), cluster.Add(map[string]string{argocd.CompareOptionsKey: r.options}, "data")}
 	}
 	configMap := map[string]any{
 		"apiVersion": "v1",
 		"kind":       "ConfigMap",
-		"metadata":   map[string]any{"name": compareoptions.ConfigMap, "namespace": m.Namespace},
+		"metadata":   map[string]any{"name": argocd.SettingsConfigMap, "namespace": m.Namespace},
 	}
 	_, err := m.client.PatchObject(ctx, configMap, patch, cluster.WriteOptions{Manager: steps.Manager})
 	return err
@@ -106,18 +106,18 @@ func (m *migration) awaitOptions(ctx context.Context) error {
 
 // pendingOptions says who has yet to pass the option on to argocd-cm. It returns "" once the option is there.
 func (m *migration) pendingOptions(ctx context.Context) (string, error) {
-	configMap, err := m.client.ConfigMap(ctx, m.Namespace, compareoptions.ConfigMap)
-	if err != nil || compareoptions.KeepsStatus(configMap.Data[compareoptions.Key]) {
+	configMap, err := m.client.ConfigMap(ctx, m.Namespace, argocd.SettingsConfigMap)
+	if err != nil || argocd.KeepsStatus(configMap.Data[argocd.CompareOptionsKey]) {
 		return "", err
 	}
-	owner, err := m.client.Application(ctx, m.Namespace, compareoptions.Application)
+	owner, err := m.client.Application(ctx, m.Namespace, argocd.OwnApplication)
 	switch {
 	case err != nil:
 		return "", err
-	case !compareoptions.KeepsStatus(compareoptions.Inline(owner)):
-		return "apl-operator has not written the new setting to " + compareoptions.Application + " yet", nil
+	case !argocd.KeepsStatus(argocd.InlineCompareOptions(owner)):
+		return "apl-operator has not written the new setting to " + argocd.OwnApplication + " yet", nil
 	case !owner.Automated():
-		return compareoptions.Application + " has the new setting, but its auto-sync is off; sync it", nil
+		return argocd.OwnApplication + " has the new setting, but its auto-sync is off; sync it", nil
 	}
-	return compareoptions.Application + " has not synced the new setting to argocd-cm yet", nil
+	return argocd.OwnApplication + " has not synced the new setting to argocd-cm yet", nil
 }

@@ -11,12 +11,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -108,7 +107,7 @@ func (u *unattended) describe(a reconcile.App, files map[string]gitrepo.Change, 
 	c := appChange{id: id, verb: "update"}
 	from := before.source.TargetRevision
 	to := after.source.TargetRevision
-	if !appspec.SameRevision(from, to) {
+	if !argocd.SameRevision(from, to) {
 		c.verb = direction(from, to)
 		c.from = inert(from)
 		c.to = inert(to)

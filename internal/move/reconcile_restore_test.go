@@ -4,9 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/reconcile"
 )
 
@@ -84,14 +83,14 @@ func TestEnabledAgainBeforeTheOperator(t *testing.T) {
 		t.Errorf("an app without overrides loses nothing by starting inline, but got %+v", plain)
 	}
 	placeholder := s.server.File(t, webFile)
-	if !strings.Contains(placeholder, appspec.SkipReconcile) || !strings.Contains(placeholder, customFile) {
+	if !strings.Contains(placeholder, argocd.SkipReconcile) || !strings.Contains(placeholder, customFile) {
 		t.Fatalf("the file is\n%s", placeholder)
 	}
 	s.round("skipped app-awaits-operator")
 
 	s.apps["web"] = &applied{values: "a: 2", revision: "v2.0.0", repo: chartsURL, uid: "2", moved: true}
 	s.round("add")
-	if text := s.server.File(t, webFile); strings.Contains(text, appspec.SkipReconcile) || !strings.Contains(text, "v2.0.0") {
+	if text := s.server.File(t, webFile); strings.Contains(text, argocd.SkipReconcile) || !strings.Contains(text, "v2.0.0") {
 		t.Errorf("the file is\n%s", text)
 	}
 	s.wantValues(managedFile, "a: 2")

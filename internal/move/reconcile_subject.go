@@ -7,7 +7,7 @@ import (
 
 	"github.com/Masterminds/semver/v3"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -65,7 +65,7 @@ func clause(group []appChange, most detail) string {
 	}
 	switch {
 	case first.to != "" && sameRevision:
-		return text + " to " + appspec.ShortRevision(first.to)
+		return text + " to " + argocd.ShortRevision(first.to)
 	case first.to != "" || !sameKeys || len(keys) == 0 || most.keys == 0:
 		return text
 	case len(keys) > most.keys:
@@ -76,8 +76,8 @@ func clause(group []appChange, most detail) string {
 
 // direction returns the verb for a change of a chart's revision. Branches and commits have no order.
 func direction(from, to string) string {
-	a, errA := semver.NewVersion(appspec.ShortRevision(from))
-	b, errB := semver.NewVersion(appspec.ShortRevision(to))
+	a, errA := semver.NewVersion(argocd.ShortRevision(from))
+	b, errB := semver.NewVersion(argocd.ShortRevision(to))
 	switch {
 	case errA != nil || errB != nil || a.Equal(b):
 		return "switch"

@@ -11,12 +11,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -133,7 +132,7 @@ func (r *reviewer) base() readFile {
 
 func (r *reviewer) readChange(ctx context.Context, id app.ID, changes []gitrepo.Change) change {
 	c := change{id: id, before: r.readApp(id, r.repo.HeadFile, nil), after: r.readApp(id, r.base(), changes)}
-	isPlaceholder := c.before.application != nil && c.before.application.Annotation(appspec.AwaitsOperator) != ""
+	isPlaceholder := c.before.application != nil && c.before.application.Annotation(argocd.AwaitsOperator) != ""
 	if isPlaceholder || r.newCluster { // No object exists that could refuse an update.
 		c.before.application = nil
 		return c

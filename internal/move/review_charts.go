@@ -8,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/schema"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
@@ -52,7 +52,7 @@ func (r *reviewer) Chart(ctx context.Context, source chart.Source) (*chart.Chart
 
 // isCached reports whether the cache has a chart whose revision is a version. A version does not move, so its host need not be up.
 func (r *reviewer) isCached(ctx context.Context, source chart.Source) bool {
-	if r.store.Local(source) || !fetch.IsExactVersion(appspec.ShortRevision(source.Revision)) {
+	if r.store.Local(source) || !fetch.IsExactVersion(argocd.ShortRevision(source.Revision)) {
 		return false
 	}
 	_, err := r.store.CacheOnly().Locate(ctx, source)
@@ -92,7 +92,7 @@ func (r *reviewer) oldChart(ctx context.Context, c change) (old *chart.Chart, er
 
 // hasOneFolderFor reports whether the same files would stand in for two revisions of a chart. No change would show then.
 func (r *reviewer) hasOneFolderFor(ctx context.Context, before, after chart.Source) bool {
-	if !r.chartsLackHistory || !r.store.Local(before) || appspec.SameRevision(before.Revision, after.Revision) {
+	if !r.chartsLackHistory || !r.store.Local(before) || argocd.SameRevision(before.Revision, after.Revision) {
 		return false
 	}
 	old, errOld := r.store.Locate(ctx, before)

@@ -12,13 +12,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -101,7 +100,7 @@ func ResumeApp(ctx context.Context, deps Deps, request ResumeRequest) (ResumeRes
 		push := rootapp.Push{Cluster: client, Namespace: deps.Namespace, RootApp: request.RootApp}
 		if err := rootapp.AwaitApplied(ctx, push, live.Name(), request.Timeout, deps.Progress); err != nil {
 			return result, fmt.Errorf("%s stays suspended, as it could sync new values on its old chart: %w; to resume it anyway: kubectl annotate %s %s- %s-",
-				id, err, steps.Application(deps.Namespace, live.Name()), appspec.SkipReconcile, appspec.Suspended)
+				id, err, steps.Application(deps.Namespace, live.Name()), argocd.SkipReconcile, argocd.Suspended)
 		}
 		live, err = client.Application(ctx, deps.Namespace, live.Name())
 		if err != nil {
@@ -110,7 +109,7 @@ func ResumeApp(ctx context.Context, deps Deps, request ResumeRequest) (ResumeRes
 		next = deps.upgradePause(ctx, client, live)
 	}
 	if next != nil {
-		result.AwaitedChart = appspec.ShortRevision(next.Chart.Revision)
+		result.AwaitedChart = argocd.ShortRevision(next.Chart.Revision)
 	}
 	return result, pause.Apps{Cluster: client, Namespace: deps.Namespace}.Resume(ctx, live.Name(), next)
 }

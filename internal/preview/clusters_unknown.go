@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/clustersecret"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
@@ -31,7 +31,7 @@ func unreadCluster(apps *graph.Graph, comparisons []*rendered.Comparison) string
 
 // clusterObjects returns the objects that are cluster Secrets, or that seem to have the template of one.
 func clusterObjects(texts []manifest.Text) []manifest.Object {
-	return slices.DeleteFunc(syncrisk.ObjectsWith(texts, clustersecret.TypeLabel), func(o manifest.Object) bool {
+	return slices.DeleteFunc(syncrisk.ObjectsWith(texts, argocd.TypeLabel), func(o manifest.Object) bool {
 		return o.ID.Group == graph.ArgoGroup || !changeset.ClusterSecret.MatchString(phrase.JSON(o.Tree))
 	})
 }
@@ -44,9 +44,9 @@ func hasUnread(apps *graph.Graph, s *graph.Side, objects, others []manifest.Obje
 		other = apps.Work
 	}
 	return slices.ContainsFunc(objects, func(o manifest.Object) bool {
-		cluster, isPlain := clustersecret.Of(o.Tree)
+		cluster, isPlain := argocd.ClusterOf(o.Tree)
 		isUnchanged := slices.ContainsFunc(others, func(counterpart manifest.Object) bool {
-			same, ok := clustersecret.Of(counterpart.Tree)
+			same, ok := argocd.ClusterOf(counterpart.Tree)
 			return (ok && graph.EqualClusters(cluster, same)) || phrase.JSON(o.Tree) == phrase.JSON(counterpart.Tree)
 		})
 		withoutNamespace := cluster // A tool or the destination can add the namespace.

@@ -19,10 +19,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/jsonnet"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -115,7 +114,7 @@ func (s *loading) readManifest(name string) []File {
 		return nil
 	}
 	text = AsUTF8(text)
-	if bytes.Contains(text, []byte(appspec.SkipMarker)) {
+	if bytes.Contains(text, []byte(argocd.SkipMarker)) {
 		return nil
 	}
 	return []File{{name, text}}

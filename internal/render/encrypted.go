@@ -14,7 +14,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -94,7 +94,7 @@ func (s *loading) readSecretsFile(entry, scheme string) (File, error) {
 		return File{}, s.Err
 	}
 	relative, isOptional := strings.CutPrefix(rest, "?")
-	name := appspec.ValueFilePath(s.checkout.Dir, relative)
+	name := argocd.ValueFilePath(s.checkout.Dir, relative)
 	if rest == entry || path.IsAbs(relative) || !fs.ValidPath(name) {
 		s.ReadsAnything = true
 		return File{}, refusal

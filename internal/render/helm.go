@@ -11,12 +11,11 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/validation"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
@@ -220,7 +219,7 @@ func (s *loading) rendering(user map[string]any) chart.Rendering {
 func WithOptions(rendering chart.Rendering, options argocd.HelmOptions) chart.Rendering {
 	rendering.Namespace = cmp.Or(options.Namespace, rendering.Namespace)
 	if options.KubeVersion != "" {
-		rendering.KubeVersion = appspec.KubeVersion("", options.KubeVersion)
+		rendering.KubeVersion = argocd.KubeVersion("", options.KubeVersion)
 	}
 	if len(options.APIVersions) > 0 {
 		rendering.APIVersions = options.APIVersions

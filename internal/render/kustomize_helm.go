@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/kustomize/api/konfig"
 	"sigs.k8s.io/kustomize/api/types"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -192,7 +192,7 @@ func (w *kustomizeWalk) chartRendering(entry types.HelmChart) chart.Rendering {
 		KubeVersion: w.loader.KubeVersion, APIVersions: w.loader.APIVersions, SkipCRDs: !entry.IncludeCRDs,
 	}
 	if version := cmp.Or(entry.KubeVersion, options.KubeVersion); version != "" {
-		rendering.KubeVersion = appspec.KubeVersion("", version)
+		rendering.KubeVersion = argocd.KubeVersion("", version)
 	}
 	if len(options.APIVersions) > 0 {
 		rendering.APIVersions = options.APIVersions

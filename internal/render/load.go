@@ -9,9 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
@@ -162,7 +161,7 @@ func (s *loading) refuseLink() error {
 
 // substitute replaces the variables of Argo CD's build environment. An unknown one becomes empty.
 func (s *loading) substitute(text string) string {
-	environment := appspec.Environment{
+	environment := argocd.BuildEnvironment{
 		App: s.instance, Namespace: s.app.DestinationNamespace(), Project: s.app.Project(),
 		RepoURL: s.RepoURL, Path: s.Path, TargetRevision: s.TargetRevision, Revision: s.checkout.Revision,
 	}

@@ -7,12 +7,11 @@ import (
 
 	sigsjson "sigs.k8s.io/json"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/jsonnet"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -70,7 +69,7 @@ func readOptions(a *argocd.Application, source argocd.Source) (options, error) {
 		return o, err
 	}
 	tree, _ := values.Lookup(a.Object(), at)
-	text, err := json.Marshal(appspec.NormalizeSpec(kubefields.NestedMap(tree)))
+	text, err := json.Marshal(argocd.NormalizeSpec(kubefields.NestedMap(tree)))
 	if err != nil {
 		return o, err
 	}
@@ -109,7 +108,7 @@ func checkSpec(a *argocd.Application, sources []argocd.Source) error {
 		case s.Chart != "" && s.TargetRevision == "":
 			return fmt.Errorf("%s names a chart, but no targetRevision", s.At)
 		case s.Ref == "" || len(sources) == 1:
-		case !appspec.ValidRef(s.Ref):
+		case !argocd.ValidRef(s.Ref):
 			return fmt.Errorf("%s.ref may only have letters, digits, _ and -", s.At)
 		case refs[s.Ref]:
 			return fmt.Errorf("%s has the same ref as another source", s.At)

@@ -10,9 +10,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 // readValueFiles returns the value files in order.
@@ -93,7 +92,7 @@ func (s *loading) readValueFile(ctx context.Context, entry string) (File, error)
 	if checkout.Files == nil {
 		return File{}, s.Err
 	}
-	name := appspec.ValueFilePath(checkout.Dir, entry)
+	name := argocd.ValueFilePath(checkout.Dir, entry)
 	switch {
 	case !fs.ValidPath(name) || name == ".":
 		return File{}, fmt.Errorf("the value file %s is not a file inside its repo", phrase.Printable(entry))

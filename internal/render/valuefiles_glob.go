@@ -11,7 +11,7 @@ import (
 	"github.com/bmatcuk/doublestar/v4"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 )
@@ -38,7 +38,7 @@ func (s *loading) readMatches(ctx context.Context, entry string) ([]File, error)
 	if checkout.Files == nil {
 		return nil, s.Err
 	}
-	pattern := appspec.ValueFilePath(checkout.Dir, entry)
+	pattern := argocd.ValueFilePath(checkout.Dir, entry)
 	shown := phrase.Printable(pattern)
 	if !fs.ValidPath(pattern) {
 		return nil, fmt.Errorf("the pattern %s of helm.valueFiles leads out of its repo", shown)

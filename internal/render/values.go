@@ -5,10 +5,9 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -139,7 +138,7 @@ func assignments(parameters []parameter, forceString bool) (list []values.Assign
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(byName)) {
-		list = append(list, values.Assignment{Name: name, Value: appspec.EscapeCommas(byName[name]), String: forceString})
+		list = append(list, values.Assignment{Name: name, Value: argocd.EscapeCommas(byName[name]), String: forceString})
 	}
 	return list
 }

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -47,7 +47,7 @@ func (s *loading) readParameterFile(ctx context.Context, entry string) (File, er
 	if checkout.Files == nil {
 		return File{}, s.Err
 	}
-	name := appspec.ValueFilePath(checkout.Dir, entry)
+	name := argocd.ValueFilePath(checkout.Dir, entry)
 	if !fs.ValidPath(name) {
 		return File{}, fmt.Errorf("the path %s of helm.fileParameters leads out of its repo", phrase.Printable(entry))
 	}

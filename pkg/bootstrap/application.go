@@ -6,9 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -81,7 +80,7 @@ func (f *folderApp) ignoreGeneration(want map[string]any) {
 func (p *Plan) checkSource(o *Object, f *folderApp) bool {
 	directories, want := f.live.Directories(), f.Directory()
 	hasWantedRevision := func(d argocd.Directory) bool {
-		return argocd.SameRepo(d.RepoURL, want.RepoURL) && appspec.SameRevision(d.Revision, want.Revision)
+		return argocd.SameRepo(d.RepoURL, want.RepoURL) && argocd.SameRevision(d.Revision, want.Revision)
 	}
 	if len(directories) == 1 && len(f.live.RepoURLs()) == 1 {
 		d := directories[0]

@@ -8,8 +8,7 @@ import (
 
 	"github.com/Masterminds/semver/v3"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
@@ -80,7 +79,7 @@ func (k key) sameRepo(other key) bool {
 
 // matches reports whether a chart published under the other key is an exact match for k.
 func (k key) matches(other key) bool {
-	return k.place == other.place && k.sameRepo(other) && appspec.SameRevision(k.revision, other.revision)
+	return k.place == other.place && k.sameRepo(other) && argocd.SameRevision(k.revision, other.revision)
 }
 
 // nearer reports whether key a is a closer match for k than key b. All three keys have the same chart path or name. It
@@ -109,7 +108,7 @@ func (k key) rank(other key) [7]uint64 {
 	if !k.sameRepo(other) {
 		r[0] = 1
 	}
-	if !appspec.SameRevision(k.revision, other.revision) {
+	if !argocd.SameRevision(k.revision, other.revision) {
 		r[1] = 1
 	}
 	has := version(other.revision)
@@ -132,7 +131,7 @@ func distance(a, b uint64) uint64 { return max(a, b) - min(a, b) }
 // version parses a full semantic version with an optional "v" prefix. It returns nil for anything else, including
 // "1.2", which Helm and Argo CD treat as a range.
 func version(text string) *semver.Version {
-	v, err := semver.StrictNewVersion(strings.TrimPrefix(appspec.ShortRevision(text), "v"))
+	v, err := semver.StrictNewVersion(strings.TrimPrefix(argocd.ShortRevision(text), "v"))
 	if err != nil {
 		return nil
 	}

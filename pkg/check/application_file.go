@@ -7,10 +7,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -157,9 +156,9 @@ func (a *applicationFile) textFindings() []finding.Finding {
 	if len(a.more) > 0 { // a.more holds the starting line of each document after the first.
 		add(finding.Error, a.more[0], 1, "extra YAML document: validate, reconcile and remove expect one Application", "use one file per object")
 	}
-	if i := bytes.Index(a.text, []byte(appspec.SkipMarker)); i >= 0 {
+	if i := bytes.Index(a.text, []byte(argocd.SkipMarker)); i >= 0 {
 		at := positionAt(a.text, i)
-		add(finding.Error, at.line, at.column, appspec.SkipMarker+" makes Argo CD skip this file", "remove the marker")
+		add(finding.Error, at.line, at.column, argocd.SkipMarker+" makes Argo CD skip this file", "remove the marker")
 	}
 	if a.doc != nil {
 		for _, w := range a.doc.Warnings {

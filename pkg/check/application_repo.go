@@ -5,9 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -44,7 +43,7 @@ func (a *applicationFile) clusterFields() []placed {
 		warn(values.PathOf("metadata", "finalizers"), "Argo CD manages "+strings.Join(hooks, " and ")+" itself; every sync would add it back")
 	}
 	paths := a.app.Annotation(argocd.RefreshPaths)
-	if want := appspec.WatchValueFiles(paths, a.id); a.id != (app.ID{}) && want != paths {
+	if want := argocd.WatchValueFiles(paths, a.id); a.id != (app.ID{}) && want != paths {
 		out = append(out, asWarnings(shape(values.PathOf("metadata", "annotations", argocd.RefreshPaths),
 			"these paths omit the value files, so Argo CD may miss changes to them", "append "+strings.TrimPrefix(want, paths)))...)
 	}

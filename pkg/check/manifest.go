@@ -9,11 +9,10 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/instances"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/artifact"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/stream"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
@@ -112,12 +111,12 @@ func (m *manifestReader) parameters() bool {
 	return true
 }
 
-// skipped reports whether the file contains appspec.SkipMarker, and adds a finding if so.
+// skipped reports whether the file contains argocd.SkipMarker, and adds a finding if so.
 func (m *manifestReader) skipped() bool {
-	if !bytes.Contains(m.text, []byte(appspec.SkipMarker)) {
+	if !bytes.Contains(m.text, []byte(argocd.SkipMarker)) {
 		return false
 	}
-	m.fault(RuleStray, finding.Info, position{}, appspec.SkipMarker+" makes Argo CD skip this file", "")
+	m.fault(RuleStray, finding.Info, position{}, argocd.SkipMarker+" makes Argo CD skip this file", "")
 	m.applied, m.silent = false, true
 	return true
 }

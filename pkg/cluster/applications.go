@@ -5,7 +5,7 @@ import (
 	"context"
 	"errors"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 )
 
 // ListOptions configures a list request.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 )
 
 // Comparing returns the diff settings in argocd-cm: the key of the instance label, and the fields that Argo CD ignores

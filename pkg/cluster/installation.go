@@ -10,7 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 )
 
 // ArgoCD describes an Argo CD installation. Fields that could not be read are empty, and Unknown gives the reasons.

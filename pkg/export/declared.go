@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 // Declared returns the declared form of an object of any kind, as a deep copy. Empty fields are kept, and calling

@@ -6,8 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -108,7 +107,7 @@ func (p *Plan) checkAdopter(a *App, live *argocd.Application) {
 func (p *Plan) notSynced(live *argocd.Application, files []string) (left []string) {
 	for _, f := range files {
 		takes := func(d argocd.Directory) bool {
-			return d.Takes(f) && (d.Revision == "HEAD" || appspec.SameRevision(d.Revision, "refs/heads/"+p.files.upstream.Branch))
+			return d.Takes(f) && (d.Revision == "HEAD" || argocd.SameRevision(d.Revision, "refs/heads/"+p.files.upstream.Branch))
 		}
 		if !slices.ContainsFunc(live.Directories(), takes) {
 			left = append(left, f)

@@ -8,11 +8,10 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -197,7 +196,7 @@ func differsOnlyInDefaults(existing, want []byte) bool {
 	was, _ := values.DecodeObject("", existing) // nil if invalid
 	is, _ := values.DecodeObject("", want)      // nil if invalid
 	remarshaled, err := values.Marshal(was)
-	return err == nil && yamltext.SameText(remarshaled, existing) && values.Equal(appspec.NormalizeSpec(was), appspec.NormalizeSpec(is))
+	return err == nil && yamltext.SameText(remarshaled, existing) && values.Equal(argocd.NormalizeSpec(was), argocd.NormalizeSpec(is))
 }
 
 // warnOfEdits warns that the existing Application file will be overwritten, and lists the paths that differ. The

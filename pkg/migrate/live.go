@@ -5,8 +5,7 @@ import (
 	"errors"
 	"io/fs"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 )
@@ -76,5 +75,5 @@ func (d *decision) localChart(ctx context.Context) *chart.Chart {
 
 // inValuesRepo reports whether a source is the values repo, at the revision that migrated Applications refer to.
 func (d *decision) inValuesRepo(s argocd.Source) bool {
-	return s.Chart == "" && argocd.SameRepo(s.RepoURL, d.form.ValuesRepoURL) && appspec.SameRevision(s.TargetRevision, d.form.ValuesRevision)
+	return s.Chart == "" && argocd.SameRepo(s.RepoURL, d.form.ValuesRepoURL) && argocd.SameRevision(s.TargetRevision, d.form.ValuesRevision)
 }

@@ -5,9 +5,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/compareoptions"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -67,7 +66,7 @@ func (c *checker) rootApp() {
 		c.add(finding.Warning, RuleRootStalls, next,
 			"root app %s can stop syncing: it %s RespectIgnoreDifferences with ServerSideDiff (argocd-cm not checked)",
 			c.RootApp, will)
-	case !compareoptions.KeepsStatus(c.Cluster.ArgoCD.CompareOptions):
+	case !argocd.KeepsStatus(c.Cluster.ArgoCD.CompareOptions):
 		c.add(finding.Warning, RuleRootStalls, next,
 			"root app %s stops syncing while its apps sync: it %s RespectIgnoreDifferences with ServerSideDiff", c.RootApp, will)
 	}

@@ -8,29 +8,28 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/compareoptions"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 // stallRemedy returns a command that sets ignoreResourceStatusField in argocd-cm and keeps the other compare options.
 // If the platform's argocd app manages the options, the command sets a Helm value, because a sync would undo a patch.
 func (c *checker) stallRemedy() string {
-	const key = compareoptions.Key
+	const key = argocd.CompareOptionsKey
 	current := ""
-	owner := compareoptions.Owner(c.Applications)
+	owner := argocd.CompareOptionsOwner(c.Applications)
 	if owner != nil {
-		current = compareoptions.Inline(owner)
+		current = argocd.InlineCompareOptions(owner)
 	}
 	unread := c.Cluster == nil || c.Cluster.ArgoCD.CompareOptions == "" && len(c.Cluster.ArgoCD.Unknown) > 0
 	if !unread {
 		current = c.Cluster.ArgoCD.CompareOptions
 	}
-	options := compareoptions.WithStatus(current)
+	options := argocd.WithStatus(current)
 	if owner != nil {
 		return "after the move: kubectl apl values argocd/argocd --fetch --push --set-string " + setOptions(options)
 	}
-	patch := "data: {" + key + ": " + strconv.Quote(compareoptions.Text(options)) + "}"
+	patch := "data: {" + key + ": " + strconv.Quote(argocd.CompareOptionsText(options)) + "}"
 	command := "kubectl patch configmap argocd-cm -n " + argocd.Namespace + " --type merge -p " + phrase.ShellQuote(patch)
 	if unread {
 		return "if argocd-cm has no " + key + " yet: " + command

@@ -1,8 +1,7 @@
 package preflight
 
 import (
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -40,7 +39,7 @@ func (c *checker) inValuesRepo(d argocd.Directory) bool {
 		return false
 	}
 	const head = "HEAD"
-	return appspec.SameRevision(d.Revision, c.ValuesRevision) || d.Revision == head || c.ValuesRevision == head
+	return argocd.SameRevision(d.Revision, c.ValuesRevision) || d.Revision == head || c.ValuesRevision == head
 }
 
 func countSynced(d argocd.Directory, files []string) (n int) {

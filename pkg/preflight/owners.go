@@ -6,8 +6,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -46,7 +45,7 @@ func (c *checker) owner(m argocd.Manager, apps []*argocd.Application) {
 	}
 	k := behaviorOf(m, " (ignored while spec.sources is set)")
 	severity, next := k.severity, k.next
-	if m.Name == appspec.FieldManager {
+	if m.Name == argocd.FieldManager {
 		if parents := c.parents(apps); parents != "" {
 			next = "owned by " + parents + ": " + next
 		}
@@ -128,7 +127,7 @@ func behaviorOf(m argocd.Manager, keep string) behavior {
 			"replace the applied file with the one in the values repo, or delete it"}},
 		{[]string{"kubectl-edit", "kubectl-patch", "kubectl-replace", "kubectl-create", "argocd-server", "argocd-application-controller", "kubectl-apl", "kubectl-apl-handoff"},
 			behavior{finding.Info, oneTimeChange, ""}},
-		{[]string{appspec.FieldManager}, behavior{finding.Warning, "another Application restores it on its next sync" + keep,
+		{[]string{argocd.FieldManager}, behavior{finding.Warning, "another Application restores it on its next sync" + keep,
 			"remove it from that Application, or pass that Application as --root-app"}},
 		{[]string{"argocd-applicationset-controller"},
 			behavior{finding.Warning, "an ApplicationSet regenerates it", "change its template"}},

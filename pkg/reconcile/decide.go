@@ -8,10 +8,9 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/release"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -245,7 +244,7 @@ func (d *decision) planChart() error {
 		d.block(ruleOtherFile, err.Error(), "fix "+d.file.path)
 		return nil
 	}
-	if !appspec.SameRevision(source.TargetRevision, d.version) {
+	if !argocd.SameRevision(source.TargetRevision, d.version) {
 		d.inputs = append(d.inputs, valuefile.Inputs{Version: source.TargetRevision}.Changed(valuefile.Inputs{Version: d.version})...)
 	}
 	if rewritten {
@@ -253,7 +252,7 @@ func (d *decision) planChart() error {
 			Message: "the file is rewritten and loses its comments"})
 	}
 	reason := reasonChart
-	if d.version == "" || source.Path == d.chartPath() && appspec.SameRevision(source.TargetRevision, d.version) {
+	if d.version == "" || source.Path == d.chartPath() && argocd.SameRevision(source.TargetRevision, d.version) {
 		reason = reasonFields
 	}
 	if err := d.planApplicationFile(text, reason); err != nil {

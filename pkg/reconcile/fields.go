@@ -4,8 +4,7 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -49,7 +48,7 @@ func changesMeaning(application map[string]any, leaf values.Leaf) bool {
 	}
 	edited := argocd.Copy(application)
 	values.Put(edited, leaf.Path, leaf.Value)
-	return !values.Equal(appspec.NormalizeSpec(application), appspec.NormalizeSpec(edited))
+	return !values.Equal(argocd.NormalizeSpec(application), argocd.NormalizeSpec(edited))
 }
 
 // updated returns an Application file with the platform's chart and the operator's other fields. If it cannot edit the

@@ -3,9 +3,8 @@ package reconcile
 import (
 	"context"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -22,7 +21,7 @@ const (
 
 // hasPlaceholder reports whether the app's Application file is a placeholder.
 func (d *decision) hasPlaceholder() bool {
-	return d.file != nil && d.file.application != nil && d.file.application.Annotation(appspec.AwaitsOperator) != ""
+	return d.file != nil && d.file.application != nil && d.file.application.Annotation(argocd.AwaitsOperator) != ""
 }
 
 // planPlaceholder writes a placeholder if the settings enable an app with overrides again, and the operator has yet to
@@ -49,8 +48,8 @@ func (d *decision) planPlaceholder(ctx context.Context) error {
 		return ctx.Err()
 	}
 	metadata := values.Path{}.Key("metadata")
-	values.Put(object, metadata.Key("annotations").Key(appspec.SkipReconcile), "true")
-	values.Put(object, metadata.Key("annotations").Key(appspec.AwaitsOperator), "true")
+	values.Put(object, metadata.Key("annotations").Key(argocd.SkipReconcile), "true")
+	values.Put(object, metadata.Key("annotations").Key(argocd.AwaitsOperator), "true")
 	delete(kubefields.NestedMap(object, "metadata"), "finalizers") // Argo CD would not finish a deletion.
 	text, err = values.Marshal(object)
 	if err != nil {

@@ -4,8 +4,7 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -85,7 +84,7 @@ func (p *planner) withValuesRepo(text []byte) ([]byte, error) {
 		url, _ := source["repoURL"].(string)
 		revision, _ := source["targetRevision"].(string)
 		sameRepo := argocd.SameRepo(url, repo.URL)
-		sameRevision := appspec.SameRevision(revision, repo.Revision)
+		sameRevision := argocd.SameRevision(revision, repo.Revision)
 		if repo.URL == "" || source["ref"] != layout.ValuesRef {
 			conflict = conflict || sameRepo && !sameRevision
 			continue

@@ -9,8 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -177,7 +176,7 @@ func (p *Plan) checkOperator(ctx context.Context, severity finding.Severity, gat
 // checkFieldManagers warns about unknown field managers of the spec, such as a pipeline. Such a tool may recreate the
 // Application.
 func (p *Plan) checkFieldManagers() {
-	known := []string{steps.Manager, "apl-operator", appspec.FieldManager, "argocd-application-controller", "argocd-server", "kubectl-edit", "kubectl-patch"}
+	known := []string{steps.Manager, "apl-operator", argocd.FieldManager, "argocd-application-controller", "argocd-server", "kubectl-edit", "kubectl-patch"}
 	var names []string
 	for _, m := range p.live.FieldManagers("spec") {
 		if !slices.Contains(known, m.Name) && !slices.Contains(names, m.Name) {

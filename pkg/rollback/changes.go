@@ -11,11 +11,10 @@ import (
 	"github.com/Masterminds/semver/v3"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -32,10 +31,10 @@ const (
 func (p *Plan) checkChart(a *App, running *argocd.Application) bool {
 	current, errCurrent := running.ChartSource()
 	wanted, errWanted := a.target.app.ChartSource()
-	if errCurrent != nil || errWanted != nil || appspec.SameRevision(current.TargetRevision, wanted.TargetRevision) {
+	if errCurrent != nil || errWanted != nil || argocd.SameRevision(current.TargetRevision, wanted.TargetRevision) {
 		return false
 	}
-	from, to := appspec.ShortRevision(current.TargetRevision), appspec.ShortRevision(wanted.TargetRevision)
+	from, to := argocd.ShortRevision(current.TargetRevision), argocd.ShortRevision(wanted.TargetRevision)
 	message, newer := fmt.Sprintf("the chart would go from %s to %s", from, to), false
 	switch was, now := parseVersion(from), parseVersion(to); {
 	case was == nil || now == nil:

@@ -7,10 +7,9 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -83,7 +82,7 @@ func chooseOwner(e backup.Entry, live *argocd.Application, override string) (arg
 
 func rank(m argocd.Manager) int {
 	switch {
-	case m.Operation == operationApply && m.Name != appspec.FieldManager:
+	case m.Operation == operationApply && m.Name != argocd.FieldManager:
 		return 0
 	case m.Operation == operationApply:
 		return 1
@@ -95,7 +94,7 @@ func rank(m argocd.Manager) int {
 func specOwners(a *argocd.Application) (list []argocd.Manager) {
 	for _, e := range managedFields(a) {
 		m := argocd.Manager{Name: kubefields.NestedString(e, "manager"), Operation: kubefields.NestedString(e, "operation")}
-		if m.Operation == operationApply && m.Name != appspec.FieldManager && kubefields.NestedMap(e, "fieldsV1", "f:spec") != nil {
+		if m.Operation == operationApply && m.Name != argocd.FieldManager && kubefields.NestedMap(e, "fieldsV1", "f:spec") != nil {
 			list = append(list, m)
 		}
 	}
@@ -120,7 +119,7 @@ func (t target) ownsSource(live *argocd.Application) bool {
 func (t target) fromMigration(entry map[string]any) bool {
 	name := kubefields.NestedString(entry, "manager")
 	isOfSubresource := kubefields.NestedString(entry, "subresource") != ""
-	isArgoOrOurs := name == appspec.FieldManager || name == steps.Manager
+	isArgoOrOurs := name == argocd.FieldManager || name == steps.Manager
 	if isOfSubresource || !isArgoOrOurs {
 		return false
 	}
@@ -143,7 +142,7 @@ const maxPaths = 5
 func (t target) changed(live *argocd.Application) []string {
 	var paths []string
 	add := func(prefix string, is, was map[string]any) {
-		for _, p := range values.Differences(appspec.NormalizeSpec(is), appspec.NormalizeSpec(was), maxPaths) {
+		for _, p := range values.Differences(argocd.NormalizeSpec(is), argocd.NormalizeSpec(was), maxPaths) {
 			paths = append(paths, prefix+"."+p.String())
 		}
 	}
@@ -188,12 +187,12 @@ func (t target) otherChart(live *argocd.Application) []string {
 func (t target) migrated(key string, value any) bool {
 	if key == argocd.RefreshPaths { // an earlier migration may have stored an empty value
 		id, _ := t.app.ID() // every Application in a plan has a valid ID
-		return value == "" || value == appspec.WatchValueFiles(t.app.Annotation(key), id)
+		return value == "" || value == argocd.WatchValueFiles(t.app.Annotation(key), id)
 	}
 	return key == argocd.SyncOptionsAnnotation && value == t.app.Protection()
 }
 
-func normalizedSpec(a *argocd.Application) map[string]any { return appspec.NormalizeSpec(spec(a)) }
+func normalizedSpec(a *argocd.Application) map[string]any { return argocd.NormalizeSpec(spec(a)) }
 
 func sameSet(a, b []string) bool {
 	a, b = slices.Sorted(slices.Values(a)), slices.Sorted(slices.Values(b))

@@ -8,9 +8,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 // paused explains why Argo CD leaves an app alone, or returns the zero reason. The pause of another tool is its own
@@ -22,7 +21,7 @@ func (r *reporter) paused(live *argocd.Application) reason {
 	if suspension, suspended := pause.SuspensionOf(live); suspended {
 		return r.suspended(live, suspension)
 	}
-	if live.Annotation(appspec.AwaitsOperator) != "" {
+	if live.Annotation(argocd.AwaitsOperator) != "" {
 		found := r.chartBehind("enabled again, and not synced until git has the values of apl-operator")
 		found.code = controllerstatus.Paused
 		return found
@@ -32,7 +31,7 @@ func (r *reporter) paused(live *argocd.Application) reason {
 	until := mark.Until.UTC().Format(time.RFC3339)
 	switch {
 	case !marked && moved && pause.Skipped(live):
-		return reason{controllerstatus.Paused, "someone has set " + appspec.SkipReconcile + ", so no change arrives", r.describeCommand(live.Name()), true}
+		return reason{controllerstatus.Paused, "someone has set " + argocd.SkipReconcile + ", so no change arrives", r.describeCommand(live.Name()), true}
 	case !marked:
 		return reason{}
 	case mark.Overdue(r.now()):
@@ -40,7 +39,7 @@ func (r *reporter) paused(live *argocd.Application) reason {
 	case r.abandoned(mark):
 		return reason{codePauseOverdue, "paused by an apl-controller that no longer runs, so it neither syncs nor heals", r.releaseCommand(), true}
 	}
-	why := "paused by " + r.masked(mark.By) + " until it has chart " + r.masked(appspec.ShortRevision(mark.Chart.Revision)) + ", at most until " + until
+	why := "paused by " + r.masked(mark.By) + " until it has chart " + r.masked(argocd.ShortRevision(mark.Chart.Revision)) + ", at most until " + until
 	return reason{controllerstatus.Paused, why, "kubectl apl status --watch" + r.rootFlag() + r.in.ClusterFlags, true}
 }
 

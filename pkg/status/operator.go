@@ -10,13 +10,12 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/enabled"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -61,7 +60,7 @@ func (r *reporter) behind(inGit inventory.App, live *argocd.Application) reason 
 		return reason{codeGitBehind, otherChart + "; check out apl-core at the new version, reconcile, and push",
 			"kubectl apl reconcile --helmfile apl-core --revision " + phrase.ShellQuote(wanted) + r.in.RepoFlags, true}
 	}
-	if paths := live.Annotation(argocd.RefreshPaths); paths != appspec.WatchValueFiles(paths, form.ID) {
+	if paths := live.Annotation(argocd.RefreshPaths); paths != argocd.WatchValueFiles(paths, form.ID) {
 		return reason{codeEditsHidden, "annotation " + argocd.RefreshPaths + " can hide edits; add the absolute paths of both value files",
 			edit, true}
 	}
@@ -82,10 +81,10 @@ func valuesDiffer(written applied.Release, inGit inventory.App) bool {
 // newer reports whether revision a is a later version than revision b. Branches and commits have no order. For them,
 // any difference counts as newer if the current argument is true, which means that a running operator wrote revision a.
 func newer(a, b string, current bool) bool {
-	x, errX := semver.NewVersion(appspec.ShortRevision(a))
-	y, errY := semver.NewVersion(appspec.ShortRevision(b))
+	x, errX := semver.NewVersion(argocd.ShortRevision(a))
+	y, errY := semver.NewVersion(argocd.ShortRevision(b))
 	if errX != nil || errY != nil {
-		return current && !appspec.SameRevision(a, b)
+		return current && !argocd.SameRevision(a, b)
 	}
 	return x.GreaterThan(y)
 }

@@ -3,9 +3,8 @@ package status
 import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -57,7 +56,7 @@ func (r *reporter) undeployedVersion() string {
 		if !newer(itself.Source.TargetRevision, release.Source.TargetRevision, false) {
 			return ""
 		}
-		version = appspec.ShortRevision(itself.Source.TargetRevision)
+		version = argocd.ShortRevision(itself.Source.TargetRevision)
 	}
 	return version
 }

@@ -4,9 +4,8 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 // evidence holds the facts that determine a stage.
@@ -78,7 +77,7 @@ func hasSource(a *argocd.Application) bool {
 func reverter(a *argocd.Application) string {
 	git := a.Writes("spec", "sources")
 	if len(git) == 0 {
-		git = slices.DeleteFunc(a.Writes("spec"), func(w argocd.Write) bool { return w.Name != appspec.FieldManager })
+		git = slices.DeleteFunc(a.Writes("spec"), func(w argocd.Write) bool { return w.Name != argocd.FieldManager })
 	}
 	var last argocd.Write
 	for _, w := range a.Writes("spec", "source") {

@@ -7,8 +7,8 @@ import (
 	"reflect"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 // Watch updates a report as Applications change. It does not refresh the repo's file list, or the state of the

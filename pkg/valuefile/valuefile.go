@@ -9,7 +9,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
@@ -120,7 +120,7 @@ func digest(body []byte) string {
 func (in Inputs) Changed(later Inputs) []string {
 	var out []string
 	differs := func(a, b string) bool { return a != "" && b != "" && a != b }
-	if differs(in.Version, later.Version) && !appspec.SameRevision(in.Version, later.Version) {
+	if differs(in.Version, later.Version) && !argocd.SameRevision(in.Version, later.Version) {
 		out = append(out, fmt.Sprintf("platform version %s to %s", in.Version, later.Version))
 	}
 	if differs(in.Settings, later.Settings) {

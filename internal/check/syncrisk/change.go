@@ -5,12 +5,12 @@ import (
 	"context"
 	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/artifact"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 // State is an app on one side of a change. The zero value is a side that lacks the app.
@@ -72,7 +72,7 @@ type Change struct {
 	IsAssumed, IsSyncedBySet bool
 	// SetHold says why the app's ApplicationSet lets only a person sync it, or is "".
 	SetHold string
-	// SkippingSecret names the Secret of the app's cluster if that has the annotation appspec.SkipReconcile.
+	// SkippingSecret names the Secret of the app's cluster if that has the annotation argocd.SkipReconcile.
 	SkippingSecret string
 	// MovesCluster is true if the app gets another cluster, and MayMoveCluster if git does not show whether it does.
 	MovesCluster, MayMoveCluster bool

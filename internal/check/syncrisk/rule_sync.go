@@ -7,12 +7,11 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -30,11 +29,11 @@ func (s *syncing) syncNotes(assessed Assessment) (notes []Note) {
 		notes = append(notes, Note{Finding: finding.Finding{Rule: rule, Severity: finding.Info, Message: message, Next: next}, Tree: s.After.App.Object()})
 	}
 	app := s.After.App
-	if s.policy.IsSkipped && app.Annotation(appspec.AwaitsOperator) == "" { // That pause is ours, and ends by itself.
-		add(RuleNoSync, "Argo CD skips the app, because it has the annotation "+appspec.SkipReconcile, "remove that annotation from the Application")
+	if s.policy.IsSkipped && app.Annotation(argocd.AwaitsOperator) == "" { // That pause is ours, and ends by itself.
+		add(RuleNoSync, "Argo CD skips the app, because it has the annotation "+argocd.SkipReconcile, "remove that annotation from the Application")
 	}
 	if s.SkippingSecret != "" && s.ArgoCD.Has(argoversion.SkipsClusters) {
-		message := "Argo CD skips the app, because the Secret of its cluster has the annotation " + appspec.SkipReconcile
+		message := "Argo CD skips the app, because the Secret of its cluster has the annotation " + argocd.SkipReconcile
 		add(RuleNoSync, message, "remove that annotation from the Secret "+s.SkippingSecret)
 	}
 	if s.mayBeIgnored(assessed) {
@@ -96,7 +95,7 @@ func (s *syncing) missesFiles() bool {
 	}
 	rendered := group.Where(after, argocd.Source.Renders)
 	isWatched := func(source argocd.Source) bool {
-		return appspec.Refreshes(s.After.App.Annotation(argocd.RefreshPaths), source.Path, s.Files)
+		return argocd.Refreshes(s.After.App.Annotation(argocd.RefreshPaths), source.Path, s.Files)
 	}
 	return len(rendered) > 0 && !slices.ContainsFunc(rendered, isWatched)
 }

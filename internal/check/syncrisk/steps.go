@@ -9,11 +9,10 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -104,7 +103,7 @@ func waitCommand(application string, isRollback bool) string {
 // kubectl would lack the app's sync options, such as server-side apply.
 func retryCommand(application string) string {
 	patch := object{
-		"metadata": object{"annotations": object{appspec.Refresh: "normal"}},
+		"metadata": object{"annotations": object{argocd.Refresh: "normal"}},
 		"status":   object{"operationState": nil},
 	}
 	return "kubectl patch " + application + " --type merge -p " + phrase.ShellQuote(phrase.JSON(patch))

@@ -2,7 +2,7 @@ package controllerstatus
 
 import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 )
 
 // Reason is a code that stands beside a message, for scripts. A released code never changes.

@@ -15,11 +15,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/podsecurity"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/resourcefilter"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/clustersecret"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -42,7 +41,7 @@ type Cluster struct {
 	Sets map[string][]manifest.Object
 	// Namespaces and Clusters are nil if they are not known.
 	Namespaces []string
-	Clusters   []clustersecret.Cluster
+	Clusters   []argocd.Cluster
 	// PodSecurity holds the levels of the namespaces that enforce one.
 	PodSecurity map[string]podsecurity.Level
 	// Projects holds some AppProjects, or all if AllProjects is true.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
@@ -42,7 +42,7 @@ func (f Flags) OrCluster(ctx context.Context, client *cluster.Client, namespace 
 
 // FromCapabilities returns the facts of a cluster that runs a version of Argo CD, which is "" if it is not known.
 func FromCapabilities(served cluster.Capabilities, argoCD string) Cluster {
-	return Cluster{KubeVersion: appspec.KubeVersion(argoCD, served.KubeVersion), APIVersions: served.APIVersions, Served: served.APIVersions, ArgoCD: argoCD}
+	return Cluster{KubeVersion: argocd.KubeVersion(argoCD, served.KubeVersion), APIVersions: served.APIVersions, Served: served.APIVersions, ArgoCD: argoCD}
 }
 
 // ReadArgoVersion returns the version of Argo CD, or "" if its Deployments do not show it or may not be listed.

@@ -6,10 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -59,17 +58,17 @@ func (b Branch) Differs(other Branch) bool {
 	if b.URL != "" && other.URL != "" && !argocd.SameRepo(withoutLogin(b.URL), withoutLogin(other.URL)) {
 		return true
 	}
-	name := appspec.ShortRevision(b.Revision)
-	otherName := appspec.ShortRevision(other.Revision)
+	name := argocd.ShortRevision(b.Revision)
+	otherName := argocd.ShortRevision(other.Revision)
 	return name != "HEAD" && otherName != "HEAD" && name != otherName
 }
 
 // String describes the branch, without credentials.
 func (b Branch) String() string {
 	if b.URL == "" {
-		return "branch " + appspec.ShortRevision(b.Revision)
+		return "branch " + argocd.ShortRevision(b.Revision)
 	}
-	return argocd.RedactURL(b.URL) + " at " + appspec.ShortRevision(b.Revision)
+	return argocd.RedactURL(b.URL) + " at " + argocd.ShortRevision(b.Revision)
 }
 
 // SwitchCommand returns the command that takes a clone from an old branch to this one. The first argument starts git there.
@@ -79,7 +78,7 @@ func (b Branch) SwitchCommand(git string, old Branch) string {
 		commands = append(commands, git+" remote set-url origin "+phrase.ShellQuote(argocd.RedactURL(b.URL)))
 	}
 	if (Branch{"", b.Revision}).Differs(old) {
-		commands = append(commands, git+" fetch", git+" switch "+phrase.ShellQuote(appspec.ShortRevision(b.Revision)))
+		commands = append(commands, git+" fetch", git+" switch "+phrase.ShellQuote(argocd.ShortRevision(b.Revision)))
 	}
 	return strings.Join(append(commands, git+" pull"), " && ")
 }

@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/imageupdater"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )

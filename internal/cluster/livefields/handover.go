@@ -11,11 +11,10 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/managedfields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
@@ -101,17 +100,17 @@ func (k Kept) movedToArgoCD() []managedfields.Entry {
 		}
 	}
 	if !slices.ContainsFunc(entries, managedfields.Entry.IsSync) {
-		entries = append(entries, managedfields.New(appspec.FieldManager, kubefields.NestedString(k.live, "apiVersion")))
+		entries = append(entries, managedfields.New(argocd.FieldManager, kubefields.NestedString(k.live, "apiVersion")))
 	}
 	sync := &entries[slices.IndexFunc(entries, managedfields.Entry.IsSync)]
 	sync.Fields = sync.Fields.Union(moved)
 	return entries
 }
 
-// endTakeover removes the annotations that release b4f57be9 has put on an Application. While appspec.MigrationManager stands,
+// endTakeover removes the annotations that release b4f57be9 has put on an Application. While argocd.MigrationManager stands,
 // each sync takes all of Helm's fields over. That annotation stays if the record does not say that it is ours.
 func endTakeover(ctx context.Context, client *cluster.Client, a *argocd.Application) error {
-	text := a.Annotation(appspec.TakenOver)
+	text := a.Annotation(argocd.TakenOver)
 	if text == "" {
 		return nil
 	}
@@ -119,9 +118,9 @@ func endTakeover(ctx context.Context, client *cluster.Client, a *argocd.Applicat
 		IsOpen bool `json:"open"`
 	}
 	_ = json.Unmarshal([]byte(text), &record) // A damaged record claims nothing.
-	patch := steps.Replace("annotations", appspec.TakenOver, text, "")
-	if record.IsOpen && a.Annotation(appspec.MigrationManager) == appspec.HelmManager {
-		patch = append(patch, steps.Replace("annotations", appspec.MigrationManager, appspec.HelmManager, "")...)
+	patch := steps.Replace("annotations", argocd.TakenOver, text, "")
+	if record.IsOpen && a.Annotation(argocd.MigrationManager) == argocd.HelmManager {
+		patch = append(patch, steps.Replace("annotations", argocd.MigrationManager, argocd.HelmManager, "")...)
 	}
 	err := steps.Patch(client, a, patch...)(ctx, cluster.WriteOptions{Manager: steps.Manager})
 	if errors.Is(err, cluster.ErrChanged) || errors.Is(err, cluster.ErrNotFound) { // Another run has been faster.

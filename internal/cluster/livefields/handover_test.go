@@ -12,9 +12,8 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/livefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
@@ -247,14 +246,14 @@ func testTakeover(t *testing.T, server *installer) {
 	r := server.install(t, helms[0], installedSettings)
 	for record, want := range map[string]string{
 		`{"uid":"1","objects":["ConfigMap a/b"],"open":true}`: "",
-		`{"uid":"1","objects":["ConfigMap a/b"]}`:             appspec.HelmManager,
-		"damaged": appspec.HelmManager,
+		`{"uid":"1","objects":["ConfigMap a/b"]}`:             argocd.HelmManager,
+		"damaged": argocd.HelmManager,
 	} {
-		r.declare(r.namespace, "metadata: {annotations: {"+appspec.MigrationManager+": helm, "+appspec.TakenOver+": '"+record+"'}}")
+		r.declare(r.namespace, "metadata: {annotations: {"+argocd.MigrationManager+": helm, "+argocd.TakenOver+": '"+record+"'}}")
 		r.handOver()
 		a, err := r.client.Application(t.Context(), "argocd", r.namespace)
 		r.check(err)
-		if a.Annotation(appspec.TakenOver) != "" || a.Annotation(appspec.MigrationManager) != want {
+		if a.Annotation(argocd.TakenOver) != "" || a.Annotation(argocd.MigrationManager) != want {
 			t.Errorf("%s: the annotations are %v", record, kubefields.NestedMap(a.Object(), "metadata", "annotations"))
 		}
 	}

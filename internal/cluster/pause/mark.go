@@ -10,10 +10,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 const (
@@ -41,10 +40,10 @@ func ChartOf(a *argocd.Application) Chart {
 
 // Matches reports whether other is the chart that c names.
 func (c Chart) Matches(other Chart) bool {
-	return appspec.SameRevision(c.Revision, other.Revision) && (c.Path == "" || c.Path == other.Path)
+	return argocd.SameRevision(c.Revision, other.Revision) && (c.Path == "" || c.Path == other.Path)
 }
 
-// Mark is the value of the annotation appspec.Paused.
+// Mark is the value of the annotation argocd.Paused.
 type Mark struct {
 	// By names the program that paused the app.
 	By string `json:"by"`
@@ -55,7 +54,7 @@ type Mark struct {
 
 // MarkOf returns an Application's mark, and reports whether it has one. A damaged mark is overdue.
 func MarkOf(a *argocd.Application) (Mark, bool) {
-	text, found := annotations(a)[appspec.Paused].(string)
+	text, found := annotations(a)[argocd.Paused].(string)
 	var mark Mark
 	if !found || json.Unmarshal([]byte(text), &mark) != nil {
 		return Mark{}, found
@@ -75,12 +74,12 @@ func (m Mark) Ended(a *argocd.Application) bool {
 
 // Skipped reports whether Argo CD leaves an Application alone, whoever asked for that.
 func Skipped(a *argocd.Application) bool {
-	return appspec.Skips(a.Annotation(appspec.SkipReconcile))
+	return argocd.SkipsReconcile(a.Annotation(argocd.SkipReconcile))
 }
 
-// Foreign reports whether someone else has set appspec.SkipReconcile, to any value. We never change such an Application.
+// Foreign reports whether someone else has set argocd.SkipReconcile, to any value. We never change such an Application.
 func Foreign(a *argocd.Application) bool {
-	_, set := annotations(a)[appspec.SkipReconcile]
+	_, set := annotations(a)[argocd.SkipReconcile]
 	_, marked := MarkOf(a)
 	return set && !marked
 }
@@ -92,7 +91,7 @@ func Command(namespace string, names ...string) string {
 		quoted = append(quoted, phrase.ShellQuote(name))
 	}
 	return "kubectl annotate applications.argoproj.io " + strings.Join(quoted, " ") + " -n " + namespace +
-		" " + appspec.SkipReconcile + "- " + appspec.Paused + "-"
+		" " + argocd.SkipReconcile + "- " + argocd.Paused + "-"
 }
 
 func annotations(a *argocd.Application) map[string]any {

@@ -4,13 +4,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 )
 
 func TestDamagedMarkIsOverdue(t *testing.T) {
 	a, err := argocd.New(map[string]any{"apiVersion": "argoproj.io/v1alpha1", "kind": "Application", "spec": map[string]any{},
-		"metadata": map[string]any{"name": "shop-web", "annotations": map[string]any{appspec.Paused: "until Monday"}}})
+		"metadata": map[string]any{"name": "shop-web", "annotations": map[string]any{argocd.Paused: "until Monday"}}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,10 +10,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
@@ -75,13 +74,13 @@ func TestPause(t *testing.T) {
 		t.Errorf("the pause would reach git or a backup:\n%s", diff)
 	}
 	release()
-	if diff := cmp.Diff(map[string]any{appspec.Refresh: "normal"}, kubefields.NestedMap(live().Object(), "metadata", "annotations")); diff != "" {
+	if diff := cmp.Diff(map[string]any{argocd.Refresh: "normal"}, kubefields.NestedMap(live().Object(), "metadata", "annotations")); diff != "" {
 		t.Errorf("annotations after the release (-want +got):\n%s", diff)
 	}
 
 	pause("v2")
 	const header = `{"apiVersion": "argoproj.io/v1alpha1", "kind": "Application"`
-	apply("someone", header+`, "metadata": {"annotations": {"`+appspec.SkipReconcile+`": "true"}}}`)
+	apply("someone", header+`, "metadata": {"annotations": {"`+argocd.SkipReconcile+`": "true"}}}`)
 	release()
 	if !Foreign(live()) || pause("v2") {
 		t.Error("an annotation that someone applied during our pause is not left alone")

@@ -7,13 +7,12 @@ import (
 	"maps"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
-// Suspension is the value of the annotation appspec.Suspended: a pause that only a person begins and ends. A suspended
+// Suspension is the value of the annotation argocd.Suspended: a pause that only a person begins and ends. A suspended
 // Application has no Mark. So it is Foreign to all code that ends pauses, that of older releases included.
 type Suspension struct {
 	Reason string `json:"reason,omitempty"`
@@ -23,7 +22,7 @@ type Suspension struct {
 
 // SuspensionOf returns an Application's suspension, and reports whether it is in effect. A damaged one is overdue.
 func SuspensionOf(a *argocd.Application) (Suspension, bool) {
-	text, found := annotations(a)[appspec.Suspended].(string)
+	text, found := annotations(a)[argocd.Suspended].(string)
 	var suspension Suspension
 	if !found || json.Unmarshal([]byte(text), &suspension) != nil {
 		suspension = Suspension{}
@@ -31,19 +30,19 @@ func SuspensionOf(a *argocd.Application) (Suspension, bool) {
 	return suspension, found && Skipped(a)
 }
 
-// ErrForeign means that someone else has set appspec.SkipReconcile on an Application.
-var ErrForeign = errors.New("someone else has set the annotation " + appspec.SkipReconcile)
+// ErrForeign means that someone else has set argocd.SkipReconcile on an Application.
+var ErrForeign = errors.New("someone else has set the annotation " + argocd.SkipReconcile)
 
 // Suspend suspends an Application, or updates its suspension. It replaces a pause, whose end would release the app.
 func (p Apps) Suspend(ctx context.Context, name string, suspension Suspension) error {
 	suspension.Until = suspension.Until.UTC().Truncate(time.Second)
 	var refusal error
 	_, err := p.each(ctx, "suspend", []string{name}, func(a *argocd.Application) []cluster.Operation {
-		if _, isOurs := annotations(a)[appspec.Suspended]; Foreign(a) && !isOurs {
+		if _, isOurs := annotations(a)[argocd.Suspended]; Foreign(a) && !isOurs {
 			refusal = ErrForeign
 			return nil
 		}
-		return hold(a, appspec.Suspended, suspension)
+		return hold(a, argocd.Suspended, suspension)
 	})
 	return errors.Join(err, refusal)
 }
@@ -51,15 +50,15 @@ func (p Apps) Suspend(ctx context.Context, name string, suspension Suspension) e
 // Resume ends an Application's suspension. If next is not nil, that pause takes its place in the same write.
 func (p Apps) Resume(ctx context.Context, name string, next *Mark) error {
 	_, err := p.each(ctx, "resume", []string{name}, func(a *argocd.Application) []cluster.Operation {
-		if _, found := annotations(a)[appspec.Suspended]; !found {
+		if _, found := annotations(a)[argocd.Suspended]; !found {
 			return nil
 		}
 		wanted := maps.Clone(annotations(a))
-		delete(wanted, appspec.Suspended)
+		delete(wanted, argocd.Suspended)
 		if next == nil || next.Ended(a) || declaredSince(a) {
 			return released(a, wanted)
 		}
-		wanted[appspec.Paused] = phrase.JSON(next)
+		wanted[argocd.Paused] = phrase.JSON(next)
 		return replaceAnnotations(a, wanted)
 	})
 	return err

@@ -11,10 +11,9 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
@@ -47,7 +46,7 @@ func (p Apps) Pause(ctx context.Context, marks map[string]Mark) (changed []strin
 			return nil
 		}
 		mark.Until = mark.Until.UTC().Truncate(time.Second)
-		return hold(a, appspec.Paused, mark)
+		return hold(a, argocd.Paused, mark)
 	})
 }
 
@@ -55,8 +54,8 @@ func (p Apps) Pause(ctx context.Context, marks map[string]Mark) (changed []strin
 func hold(a *argocd.Application, annotation string, reason any) []cluster.Operation {
 	wanted := map[string]any{}
 	maps.Copy(wanted, annotations(a))
-	delete(wanted, appspec.Paused)
-	wanted[appspec.SkipReconcile] = "true"
+	delete(wanted, argocd.Paused)
+	wanted[argocd.SkipReconcile] = "true"
 	wanted[annotation] = phrase.JSON(reason)
 	if maps.Equal(wanted, annotations(a)) && a.Reported().Sync == "Unknown" {
 		return nil
@@ -73,20 +72,20 @@ func (p Apps) Release(ctx context.Context, names []string, due func(*argocd.Appl
 			return nil
 		}
 		wanted := maps.Clone(annotations(a))
-		delete(wanted, appspec.Paused)
+		delete(wanted, argocd.Paused)
 		return released(a, wanted)
 	})
 }
 
 // released returns the patch that lets Argo CD work on an Application again. The wanted annotations lack our mark.
 func released(a *argocd.Application, wanted map[string]any) []cluster.Operation {
-	if wanted[appspec.Refresh] == nil {
-		wanted[appspec.Refresh] = "normal"
+	if wanted[argocd.Refresh] == nil {
+		wanted[argocd.Refresh] = "normal"
 	}
 	if declaredSince(a) {
 		return append(replaceAnnotations(a, wanted), disown(a)...)
 	}
-	delete(wanted, appspec.SkipReconcile)
+	delete(wanted, argocd.SkipReconcile)
 	return replaceAnnotations(a, wanted)
 }
 
@@ -100,10 +99,10 @@ func Marked(apps []*argocd.Application) (names []string) {
 	return names
 }
 
-// declaredSince reports whether someone has applied appspec.SkipReconcile during our pause, as the root app does when the
+// declaredSince reports whether someone has applied argocd.SkipReconcile during our pause, as the root app does when the
 // app's file gets that annotation.
 func declaredSince(a *argocd.Application) bool {
-	writes := a.Writes("metadata", "annotations", appspec.SkipReconcile)
+	writes := a.Writes("metadata", "annotations", argocd.SkipReconcile)
 	return slices.ContainsFunc(writes, func(w argocd.Write) bool { return w.Operation == "Apply" })
 }
 

@@ -6,9 +6,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 // AwaitApplied refreshes the root app, and waits until the named Application is as the head of the branch defines it.
@@ -64,7 +63,7 @@ func (r *refresher) check(ctx context.Context) (before *argocd.Application, stat
 	}
 	c := r.confirmation(r.root)
 	switch {
-	case r.root.Annotation(appspec.Refresh) != "":
+	case r.root.Annotation(argocd.Refresh) != "":
 		if c.before != nil { // Someone else's earlier request may be answered with an older commit.
 			c.before = r.root
 		}

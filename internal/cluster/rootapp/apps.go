@@ -9,10 +9,9 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -117,13 +116,13 @@ func (w *waiter) checkApp(ctx context.Context, tip, name string, a *argocd.Appli
 	if _, suspended := pause.SuspensionOf(a); suspended {
 		return lasting("is suspended", "until someone runs kubectl apl resume"), nil
 	}
-	if kubefields.NestedString(file, "metadata", "annotations", appspec.AwaitsOperator) != "" {
+	if kubefields.NestedString(file, "metadata", "annotations", argocd.AwaitsOperator) != "" {
 		return lasting("is enabled again", "it syncs once git has the values of apl-operator's next round"), nil
 	}
 
 	c := w.confirmation(a)
 	before := c.before
-	refreshing := a.Annotation(appspec.Refresh) != ""
+	refreshing := a.Annotation(argocd.Refresh) != ""
 	c.before = nil
 	if refreshing {
 		c.before = a
@@ -165,5 +164,5 @@ func lasting(state, detail string) pending {
 
 // sources returns the sources field at path, normalized for comparison.
 func sources(object map[string]any, path ...string) map[string]any {
-	return appspec.NormalizeSpec(map[string]any{"sources": kubefields.NestedMap(object, path...)["sources"]})
+	return argocd.NormalizeSpec(map[string]any{"sources": kubefields.NestedMap(object, path...)["sources"]})
 }

@@ -6,8 +6,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
@@ -88,10 +87,10 @@ func (w *waiter) confirmation(a *argocd.Application) *confirmation {
 // record saves what an Application shows, for those who look after Argo CD has replaced that with a cached result.
 func (w *waiter) record(ctx context.Context, a *argocd.Application) error {
 	record := synced.Record(a)
-	if a.Annotation(appspec.Refreshed) == record {
+	if a.Annotation(argocd.Refreshed) == record {
 		return nil
 	}
-	_, err := w.annotate(ctx, a, appspec.Refreshed, record)
+	_, err := w.annotate(ctx, a, argocd.Refreshed, record)
 	return err
 }
 

@@ -12,8 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
@@ -216,14 +215,14 @@ func (w *waiter) containing(ctx context.Context, revisions []string) (string, er
 
 // refresh makes Argo CD resolve an Application's branches again, unless that was asked for recently.
 func (w *waiter) refresh(ctx context.Context, a *argocd.Application) error {
-	if a.Annotation(appspec.Refresh) != "" || w.round < w.refreshAt[a.Name()] {
+	if a.Annotation(argocd.Refresh) != "" || w.round < w.refreshAt[a.Name()] {
 		return nil
 	}
 	return w.requestRefresh(ctx, a)
 }
 
 func (w *waiter) requestRefresh(ctx context.Context, a *argocd.Application) error {
-	requested, err := w.annotate(ctx, a, appspec.Refresh, "normal")
+	requested, err := w.annotate(ctx, a, argocd.Refresh, "normal")
 	if requested {
 		w.refreshAt[a.Name()] = w.round + refreshRounds
 		w.confirmation(a).before = a

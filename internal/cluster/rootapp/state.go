@@ -8,10 +8,9 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
@@ -108,7 +107,7 @@ func (w *waiter) unreadState(a *argocd.Application) pending {
 	if why := causeOf(a); why != "" {
 		return state.because(why)
 	}
-	if a.Annotation(appspec.Refresh) != "" {
+	if a.Annotation(argocd.Refresh) != "" {
 		return state.because("its refresh is pending; " + checkController)
 	}
 	url, revision, ok := a.ValuesSource()

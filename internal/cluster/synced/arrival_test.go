@@ -9,9 +9,8 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 // commits holds the custom file of each commit. The managed file is the same in all.
@@ -54,7 +53,7 @@ func (s state) application(t *testing.T) *argocd.Application {
 	return fixture.Application(t, fmt.Sprintf(`{
   metadata: {name: shop-web, namespace: argocd, generation: %d, annotations: {%s: %q}}, spec: {destination: {namespace: shop}, sources: %s},
   status: {sync: {status: %s, revisions: [c, %s], comparedTo: {sources: %[4]s}}, history: [%[7]s], conditions: [%s]}}`,
-		s.generation, appspec.Refreshed, s.record, sources(cmp.Or(s.chart, "v1")), cmp.Or(s.sync, "Synced"), s.commit, s.history, conditions))
+		s.generation, argocd.Refreshed, s.record, sources(cmp.Or(s.chart, "v1")), cmp.Or(s.sync, "Synced"), s.commit, s.history, conditions))
 }
 
 func TestJudge(t *testing.T) {

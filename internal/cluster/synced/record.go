@@ -4,14 +4,13 @@ import (
 	"encoding/json"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// record is the value of the annotation appspec.Refreshed: the result of the last refresh that was watched.
+// record is the value of the annotation argocd.Refreshed: the result of the last refresh that was watched.
 type record struct {
 	Commit string      `json:"commit"`
 	Chart  pause.Chart `json:"chart"`
@@ -24,11 +23,11 @@ type record struct {
 // recordOf returns an Application's record, and reports whether it has one that is neither damaged nor obsolete.
 func recordOf(a *argocd.Application) (record, bool) {
 	var saved record
-	err := json.Unmarshal([]byte(a.Annotation(appspec.Refreshed)), &saved)
+	err := json.Unmarshal([]byte(a.Annotation(argocd.Refreshed)), &saved)
 	return saved, err == nil && saved.Sync == lastSyncID(a)
 }
 
-// Record returns the value of appspec.Refreshed for an Application that shows the result of a refresh.
+// Record returns the value of argocd.Refreshed for an Application that shows the result of a refresh.
 func Record(a *argocd.Application) string {
 	saved := record{Commit: ComparedCommit(a), Chart: pause.ChartOf(a), Sync: lastSyncID(a)}
 	if refusal, failing := Failing(a); failing {

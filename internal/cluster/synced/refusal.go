@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 // diffFailed begins the ComparisonError whose result Argo CD caches (CompareAppState in controller/state.go).

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 func applicationWith(t *testing.T, metadata, status string) *argocd.Application {

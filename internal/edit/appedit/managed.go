@@ -10,7 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
@@ -249,7 +249,7 @@ func (r Repo) awaitedVersion(a App) string {
 	if wanted == "" || !isChartFromGit || a.platform == nil {
 		return ""
 	}
-	isUpgraded := appspec.SameRevision(wanted, a.Source.TargetRevision)
+	isUpgraded := argocd.SameRevision(wanted, a.Source.TargetRevision)
 	if isUpgraded || r.hasOwnChartVersion(a) {
 		return ""
 	}
@@ -268,7 +268,7 @@ func (r Repo) wantedPlatformVersion() string {
 func (r Repo) hasOwnChartVersion(a App) bool {
 	text, _ := r.Tree.Read(layout.ManagedFile(a.ID)) // A missing file has no header.
 	_, header, _ := valuefile.ReadManaged(text)
-	return header.Version != "" && !appspec.SameRevision(header.Version, a.Source.TargetRevision)
+	return header.Version != "" && !argocd.SameRevision(header.Version, a.Source.TargetRevision)
 }
 
 // withChartAt returns the app with its chart at the version that it waits for.

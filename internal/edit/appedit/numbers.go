@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -16,7 +16,7 @@ func keepDigits(a App, assignments []values.Assignment) []values.Assignment {
 	for i, assignment := range assignments {
 		hasType := assignment.String || assignment.JSON
 		switch {
-		case hasType || !appspec.PrintsOtherwise(assignment.Value): // The user chose the type, or the value prints as it was typed.
+		case hasType || !argocd.PrintsOtherwise(assignment.Value): // The user chose the type, or the value prints as it was typed.
 		case strings.HasSuffix(strings.ToLower(assignment.Name), "tag"), replacesString(a, assignment):
 			kept[i].String = true
 		}

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/anchors"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -209,7 +209,7 @@ func withParameterValue(parameter map[string]any, value any) map[string]any {
 		text = phrase.JSON(value)
 	}
 	parameter["value"] = text
-	read, err := (&values.Document{}).Set([]values.Assignment{{Name: "key", Value: appspec.EscapeCommas(text)}})
+	read, err := (&values.Document{}).Set([]values.Assignment{{Name: "key", Value: argocd.EscapeCommas(text)}})
 	isMisread := err != nil || !values.Equal(read.Values["key"], value)
 	switch {
 	case isString && isMisread:

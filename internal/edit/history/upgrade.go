@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -37,7 +37,7 @@ func (n *node) upgradeCause() *node {
 	if !isUpgrade || cause == nil || cause.isCut {
 		return nil
 	}
-	if !appspec.SameRevision(n.state.chart.TargetRevision, n.state.version) {
+	if !argocd.SameRevision(n.state.chart.TargetRevision, n.state.version) {
 		return nil
 	}
 	return cause

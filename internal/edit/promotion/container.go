@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 // Container is a container or an init container of a workload.

@@ -55,7 +55,7 @@ const (
 	ExtensionFilterOption
 	// SkipsEmptyComponents means that kustomize.ignoreMissingComponents also skips a folder without a kustomization.
 	SkipsEmptyComponents
-	// SkipsClusters means that appspec.SkipReconcile also counts on the Secret of a cluster.
+	// SkipsClusters means that argocd.SkipReconcile also counts on the Secret of a cluster.
 	SkipsClusters
 	// IgnoreAnnotation means that an object can name its own ignored fields, in the annotation syncrules.IgnoreAnnotation.
 	IgnoreAnnotation

@@ -3,10 +3,9 @@ package syncrules
 import (
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 // The sync options of an Application that messages name.
@@ -40,7 +39,7 @@ func PolicyOf(app *argocd.Application) Policy {
 		Automated: app.Automated(), Prunes: app.Automated() && app.Automation()["prune"] == true, AllowsEmpty: app.Automation()["allowEmpty"] == true,
 		RespectsIgnored: app.HasSyncOption("RespectIgnoreDifferences=true"), OnlyOutOfSync: app.HasSyncOption("ApplyOutOfSyncOnly=true"),
 		CreatesNamespace: app.HasSyncOption(CreateNamespaceOption), FailsOnShared: app.HasSyncOption(FailOnSharedOption),
-		IsSkipped: appspec.Skips(app.Annotation(appspec.SkipReconcile)), app: app,
+		IsSkipped: argocd.SkipsReconcile(app.Annotation(argocd.SkipReconcile)), app: app,
 	}
 }
 

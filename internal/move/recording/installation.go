@@ -15,10 +15,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/podsecurity"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/resourcefilter"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/clustersecret"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
@@ -33,7 +32,7 @@ type Installation struct {
 	OutsideGit bool
 	Namespaces []string
 	Projects   []argoproject.Project
-	Clusters   []clustersecret.Cluster
+	Clusters   []argocd.Cluster
 	// BuildOptions is kustomize.buildOptions of argocd-cm, or nil if that could not be read.
 	BuildOptions   *string
 	ServerSideDiff bool
@@ -113,10 +112,10 @@ func (in *Installation) readSecrets(ctx context.Context, client *cluster.Client)
 	if err != nil {
 		return err
 	}
-	in.Clusters = []clustersecret.Cluster{}
+	in.Clusters = []argocd.Cluster{}
 	detector := secret.New()
 	for _, o := range objects {
-		c, isCluster := clustersecret.Of(o)
+		c, isCluster := argocd.ClusterOf(o)
 		if isCluster {
 			found := mask.Find(detector, kubefields.NestedMap(o, "metadata"))
 			for key, text := range c.Annotations {
@@ -129,7 +128,7 @@ func (in *Installation) readSecrets(ctx context.Context, client *cluster.Client)
 		case i < 0:
 		case isCluster:
 			permit(in.Projects[i], "destinations", object{"name": c.Name, "server": c.Server, "namespace": "*"})
-		case kubefields.NestedString(o, "metadata", "labels", clustersecret.TypeLabel) == "repository":
+		case kubefields.NestedString(o, "metadata", "labels", argocd.TypeLabel) == "repository":
 			permit(in.Projects[i], "sourceRepos", argocd.RedactURL(entryOf(o, "url")))
 		}
 	}

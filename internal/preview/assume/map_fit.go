@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
@@ -40,14 +40,14 @@ func (f fitter) mayBeHere(s object) bool {
 }
 
 func (f fitter) ignoresMissing() bool {
-	return slices.ContainsFunc(appspec.Sources(f.app), func(s object) bool { return kubefields.Nested[bool](s, "helm", "ignoreMissingValueFiles") })
+	return slices.ContainsFunc(argocd.SourcesIn(f.app), func(s object) bool { return kubefields.Nested[bool](s, "helm", "ignoreMissingValueFiles") })
 }
 
 // valueFile splits an entry of a source's valueFiles into a prefix and a path from the top of this repo. The path is "" for a file
 // of another repo.
 func (f fitter) valueFile(s object, entry string) (prefix, name string) {
 	ref, rest, _ := strings.Cut(entry, "/")
-	for _, other := range appspec.Sources(f.app) {
+	for _, other := range argocd.SourcesIn(f.app) {
 		if "$"+kubefields.NestedString(other, "ref") == ref && f.mayBeHere(other) {
 			return ref + "/", path.Clean(rest)
 		}
@@ -55,14 +55,14 @@ func (f fitter) valueFile(s object, entry string) (prefix, name string) {
 	if strings.HasPrefix(entry, "$") || !f.mayBeHere(s) {
 		return "", ""
 	}
-	return "/", appspec.ValueFilePath(kubefields.NestedString(s, "path"), entry)
+	return "/", argocd.ValueFilePath(kubefields.NestedString(s, "path"), entry)
 }
 
 // fits returns all that fits the folders of the sources, and then all that fits the names of their value files.
 func (f fitter) fits() (found []fit) {
 	var files []fit
 	isNamed := changeset.Paths{}
-	for _, s := range appspec.Sources(f.app) {
+	for _, s := range argocd.SourcesIn(f.app) {
 		if f.mayBeHere(s) {
 			found = append(found, f.matches(kubefields.NestedString(s, "path"), true)...)
 		}
@@ -115,7 +115,7 @@ func (f fitter) guess(set *graph.Pair, chosen fit) *guess {
 	if len(kubefields.Nested[[]any](spec, "sources")) > 0 { // Argo CD then passes over the single source, so no folder has to fit it.
 		delete(spec, "source")
 	}
-	sources := appspec.Sources(g.manifest)
+	sources := argocd.SourcesIn(g.manifest)
 	for _, s := range sources {
 		if helm := kubefields.NestedMap(s, "helm"); helm["valueFiles"] != nil {
 			helm["valueFiles"] = f.valueFilesWith(s, chosen)

@@ -8,12 +8,11 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 // This file records which files the apps of a map reach.
@@ -152,7 +151,7 @@ func pathsIn(side *graph.Side, file string) (files []string) {
 	}
 	for _, match := range listedFile.FindAllSubmatch(text, maxBrokenPaths) {
 		for _, dir := range folders {
-			files = append(files, appspec.ValueFilePath(dir, string(match[1])))
+			files = append(files, argocd.ValueFilePath(dir, string(match[1])))
 		}
 	}
 	return files

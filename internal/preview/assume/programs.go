@@ -7,9 +7,9 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 // assumeRootPrograms adds a root for each folder of Jsonnet that no known app reads, and that yields Applications.

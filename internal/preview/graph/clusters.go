@@ -9,8 +9,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/clustersecret"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
@@ -29,12 +28,12 @@ func (e ClustersError) Error() string { return string(e) + "; pass " + ClustersF
 func (e ClustersError) Unwrap() error { return appset.ErrUnsupported }
 
 // clusters holds the clusters that have a Secret, for each side.
-type clusters map[*Side][]clustersecret.Cluster
+type clusters map[*Side][]argocd.Cluster
 
 // findClusters reads the cluster Secrets that are plain manifests of the repo.
 func (g *Graph) findClusters() clusters {
 	found := clusters{}
-	byDigest := map[string][]clustersecret.Cluster{}
+	byDigest := map[string][]argocd.Cluster{}
 	for _, s := range []*Side{g.Work, g.Base} {
 		for _, name := range s.Tree.Paths() {
 			isPlainManifest := changeset.IsData(name) && !changeset.IsInToolFolder(name) && changeset.TemplatesOf(s.Tree, name) == ""
@@ -43,7 +42,7 @@ func (g *Graph) findClusters() clusters {
 			}
 			digest := s.Tree.Digest(name)
 			if _, known := byDigest[digest]; !known {
-				byDigest[digest] = clustersecret.Read(render.AsUTF8(s.Tree.Peek(name)))
+				byDigest[digest] = argocd.ReadClusters(render.AsUTF8(s.Tree.Peek(name)))
 			}
 			found[s] = append(found[s], byDigest[digest]...)
 		}
@@ -58,7 +57,7 @@ func (g *Graph) clustersOf(n *Node) clusters {
 	if namespace == "" && render.IsUsualNamespace(n.namespace) {
 		namespace = n.namespace
 	}
-	visible := func(list []clustersecret.Cluster) (kept []clustersecret.Cluster) {
+	visible := func(list []argocd.Cluster) (kept []argocd.Cluster) {
 		for _, c := range list {
 			inNamespace := namespace == "" || cmp.Or(c.Namespace, namespace) == namespace
 			if inNamespace && !HasEqual(kept, c) {
@@ -70,8 +69,8 @@ func (g *Graph) clustersOf(n *Node) clusters {
 	base := visible(g.ClustersInFiles()[g.Base])
 	work := visible(g.ClustersInFiles()[g.Work])
 	for _, given := range visible(g.Clusters) {
-		isSame := func(c clustersecret.Cluster) bool { return c.Name == given.Name }
-		isOther := func(c clustersecret.Cluster) bool { return !isSame(c) }
+		isSame := func(c argocd.Cluster) bool { return c.Name == given.Name }
+		isOther := func(c argocd.Cluster) bool { return !isSame(c) }
 		before := slices.DeleteFunc(slices.Clone(base), isOther)
 		after := slices.DeleteFunc(slices.Clone(work), isOther)
 		if slices.EqualFunc(before, after, EqualClusters) {
@@ -85,13 +84,13 @@ func (g *Graph) clustersOf(n *Node) clusters {
 }
 
 // EqualClusters reports whether two Secrets describe a cluster alike.
-func EqualClusters(a, b clustersecret.Cluster) bool {
+func EqualClusters(a, b argocd.Cluster) bool {
 	return a.Secret == b.Secret && reflect.DeepEqual(a, b)
 }
 
 // HasEqual reports whether a list has an equal cluster.
-func HasEqual(list []clustersecret.Cluster, c clustersecret.Cluster) bool {
-	return slices.ContainsFunc(list, func(other clustersecret.Cluster) bool { return EqualClusters(c, other) })
+func HasEqual(list []argocd.Cluster, c argocd.Cluster) bool {
+	return slices.ContainsFunc(list, func(other argocd.Cluster) bool { return EqualClusters(c, other) })
 }
 
 // names returns the names of the clusters of both sides, sorted.
@@ -106,7 +105,7 @@ func (c clusters) names() (names []string) {
 }
 
 // readClusters gives a set the clusters of its side, and states the assumption.
-func (n *Node) readClusters() ([]clustersecret.Cluster, error) {
+func (n *Node) readClusters() ([]argocd.Cluster, error) {
 	g := n.Side.Graph
 	if n.Clusters == nil {
 		n.Clusters = g.clustersOf(n)
@@ -160,7 +159,7 @@ func (p *Pair) losesCluster() bool {
 }
 
 // deploysTo reports whether a cluster is the destination of an app.
-func (n *Node) deploysTo(c clustersecret.Cluster) bool {
+func (n *Node) deploysTo(c argocd.Cluster) bool {
 	if name := kubefields.NestedString(n.Destination(), "name"); name != "" {
 		return c.Name == name
 	}
@@ -174,7 +173,7 @@ func (n *Node) SkippingSecret() (name string) {
 		return ""
 	}
 	g := n.Side.Graph
-	isSkipped := func(c clustersecret.Cluster) bool { return appspec.Skips(c.Annotations[appspec.SkipReconcile]) }
+	isSkipped := func(c argocd.Cluster) bool { return argocd.SkipsReconcile(c.Annotations[argocd.SkipReconcile]) }
 	if !slices.ContainsFunc(g.ClustersInFiles()[n.Side], isSkipped) && !slices.ContainsFunc(g.Clusters, isSkipped) {
 		return "" // This spares most repos the comparison of all Secrets, for each app.
 	}

@@ -7,13 +7,12 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/clustersecret"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 type object = map[string]any
@@ -25,7 +24,7 @@ type Options struct {
 	// OutsideSets is the same for ApplicationSets.
 	OutsideSets map[string][]manifest.Object
 	// Clusters holds the cluster Secrets of -f.
-	Clusters []clustersecret.Cluster
+	Clusters []argocd.Cluster
 	// Ignored reports whether .apl.yaml keeps a file from being listed as unowned. It may be nil.
 	Ignored func(path string) bool
 	// ArgoNamespace is the namespace of Argo CD, or "" if the user did not name it.

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 )
@@ -44,7 +44,7 @@ func (n *Node) repeatsOwner() bool {
 }
 
 func (d *Declaration) locations() (locations []string) {
-	for _, s := range appspec.Sources(d.Tree) {
+	for _, s := range argocd.SourcesIn(d.Tree) {
 		locations = append(locations, phrase.Join(" ", kubefields.NestedString(s, "repoURL"), kubefields.NestedString(s, "path"), kubefields.NestedString(s, "chart")))
 	}
 	return locations

@@ -9,12 +9,11 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -126,7 +125,7 @@ func (s *Side) folderApps(inFiles []*Node) (apps []*Declaration) {
 // followedBranches returns the branches of this repo that Applications and the templates of sets name.
 func (g *Graph) followedBranches(nodes []*Node) (branches []string) {
 	for _, n := range nodes {
-		for _, s := range appspec.Sources(n.Tree) {
+		for _, s := range argocd.SourcesIn(n.Tree) {
 			branch := g.Repo.Branch(kubefields.NestedString(s, "repoURL"), kubefields.NestedString(s, "targetRevision"))
 			if strings.Contains(branch, "{{") { // Its apps can follow any branch, so also the one that the change is for.
 				branch = source.Head

@@ -10,7 +10,7 @@ import (
 
 	"github.com/bmatcuk/doublestar/v4"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
@@ -26,7 +26,7 @@ var plainParameter = regexp.MustCompile(`\{\{-?\s*\.?[\w.]+\s*-?\}\}`)
 // sourcesOfUnknownApps returns the sources of a set that cannot be generated, with the parameters that git does show, such as the
 // list in a matrix with pull requests. Each other parameter stays an action. So do all if a path is computed from them.
 func (n *Node) sourcesOfUnknownApps(ctx context.Context) (sources []object) {
-	written := appspec.Sources(n.Tree)
+	written := argocd.SourcesIn(n.Tree)
 	for _, s := range written {
 		paths := phrase.JSON([]any{s["path"], s["repoURL"], s["ref"], kubefields.Nested[any](s, "helm", "valueFiles")})
 		if strings.Contains(plainParameter.ReplaceAllString(paths, ""), "{{") {
@@ -44,7 +44,7 @@ func (n *Node) sourcesOfUnknownApps(ctx context.Context) (sources []object) {
 			}
 			return value, true
 		})
-		sources = append(sources, appspec.Sources(kubefields.NestedMap(withActions))...)
+		sources = append(sources, argocd.SourcesIn(kubefields.NestedMap(withActions))...)
 	}
 	return sources
 }
@@ -146,13 +146,13 @@ func fixedPart(pattern string) string {
 // MayReachOtherClusters reports whether the change touches a path that the apps of a set can have, for any cluster.
 func (n *Node) MayReachOtherClusters() bool {
 	scoped := &Node{Declaration: n.Declaration, Side: n.Side}
-	scoped.findScope(appspec.Sources(n.Tree))
+	scoped.findScope(argocd.SourcesIn(n.Tree))
 	return n.Side.Graph.Changes.AnyDeployable() && scoped.HasChangeInScope()
 }
 
 // namedPaths returns the folders and the value files of this repo that the manifest of an Application or a set names.
 func (s *Side) namedPaths(d *Declaration) []string {
 	scoped := &Node{Declaration: d, Side: s}
-	scoped.findScope(appspec.Sources(d.Tree))
+	scoped.findScope(argocd.SourcesIn(d.Tree))
 	return slices.DeleteFunc(scoped.scope, func(name string) bool { return name == "." })
 }

@@ -3,10 +3,9 @@ package graph
 import (
 	"maps"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -22,7 +21,7 @@ func Policy(n *Node) object {
 	}
 	own := kubefields.NestedMap(n.Tree, "metadata")
 	metadata := object{"finalizers": own["finalizers"], "labels": own["labels"], "annotations": own["annotations"]}
-	return object{"metadata": appspec.NormalizeSpec(metadata), "spec": appspec.NormalizeSpec(spec)}
+	return object{"metadata": argocd.NormalizeSpec(metadata), "spec": argocd.NormalizeSpec(spec)}
 }
 
 // Settings returns the fields of an Application or set that matter, apart from its values and its template.
@@ -46,9 +45,9 @@ func Settings(n *Node) object {
 		shown["repoURL"] = argocd.RedactURL(s.RepoURL)
 		shown["helm"] = options
 		if at := PathOf(s); at[len(at)-1].IsIndex {
-			spec["sources"] = append(kubefields.Nested[[]any](spec, "sources"), appspec.NormalizeSpec(shown))
+			spec["sources"] = append(kubefields.Nested[[]any](spec, "sources"), argocd.NormalizeSpec(shown))
 		} else {
-			values.Put(tree, at, appspec.NormalizeSpec(shown))
+			values.Put(tree, at, argocd.NormalizeSpec(shown))
 		}
 	}
 	return tree

@@ -5,7 +5,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
@@ -18,7 +18,7 @@ func renderInputs(n *graph.Node) (texts []string) {
 	if n == nil {
 		return nil
 	}
-	for _, s := range appspec.Sources(n.Tree) {
+	for _, s := range argocd.SourcesIn(n.Tree) {
 		inputs := object{
 			"patches": kubefields.Nested[any](s, "kustomize", "patches"),
 			"extVars": kubefields.Nested[any](s, "directory", "jsonnet", "extVars"), "tlas": kubefields.Nested[any](s, "directory", "jsonnet", "tlas"),
@@ -66,7 +66,7 @@ func unreadInputs(n *graph.Node) []string {
 	}
 	spec := kubefields.NestedMap(n.Tree, "spec")
 	passed := []any{spec["generators"], spec["templatePatch"]}
-	for _, s := range appspec.Sources(n.Tree) {
+	for _, s := range argocd.SourcesIn(n.Tree) {
 		passed = append(passed, kubefields.Nested[any](s, "helm"))
 	}
 	texts := renderInputs(n)

@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -115,7 +115,7 @@ func (s *Side) find(ctx context.Context, mode Mode, src chart.Source) (*located,
 // standIn reads a git source from --charts: at its revision if the clone is of that repo, or else from the files as they are.
 // A clone that lacks the revision stands in for nothing.
 func (s *Side) standIn(ctx context.Context, mode Mode, src chart.Source, sameRepo bool) (*located, error) {
-	r, dir, revision := s.repo, path.Clean(src.Path), appspec.ShortRevision(src.Revision)
+	r, dir, revision := s.repo, path.Clean(src.Path), argocd.ShortRevision(src.Revision)
 	if strings.HasPrefix(src.RepoURL, "oci://") {
 		return nil, chart.ErrNotFound
 	}

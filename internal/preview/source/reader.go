@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
@@ -115,7 +115,7 @@ func (r *Reader) follow(url, revision string) string {
 	case revision == "":
 		revision = Head
 	}
-	digest := sha256.Sum256([]byte(appspec.ShortRevision(revision)))
+	digest := sha256.Sum256([]byte(argocd.ShortRevision(revision)))
 	const idLength = len(nextCommit)
 	return fmt.Sprintf("f%x", digest)[:idLength]
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
@@ -66,7 +66,7 @@ func (s *Side) files(ctx context.Context, mode Mode, url, revision string) (*Tre
 	t, err := s.repo.download(ctx, mode, url, revision)
 	if local != nil && errors.Is(err, ErrUnavailable) && !s.repo.fetches(mode) {
 		return nil, fmt.Errorf("%s is %w in the clone %s; run git fetch --tags there, or pass --fetch",
-			appspec.ShortRevision(revision), ErrUnavailable, local.git.Dir)
+			argocd.ShortRevision(revision), ErrUnavailable, local.git.Dir)
 	}
 	return t, err
 }
@@ -102,7 +102,7 @@ func (r *Repo) download(ctx context.Context, mode Mode, url, revision string) (*
 	if err != nil {
 		return nil, r.explain(err, src)
 	}
-	if fetch.IsExactVersion(appspec.ShortRevision(revision)) { // Such a tag rarely moves, so its copy is no warning.
+	if fetch.IsExactVersion(argocd.ShortRevision(revision)) { // Such a tag rarely moves, so its copy is no warning.
 		return r.folder(found.Dir(), "")
 	}
 	return r.folder(found.Dir(), found.Note())
@@ -127,7 +127,7 @@ func (r *Repo) explain(err error, src chart.Source) error {
 	}
 	switch {
 	case errors.Is(err, chart.ErrOffline):
-		return fmt.Errorf("%s at %s is %w; pass --fetch or %s", name, appspec.ShortRevision(src.Revision), ErrNotFetched, next)
+		return fmt.Errorf("%s at %s is %w; pass --fetch or %s", name, argocd.ShortRevision(src.Revision), ErrNotFetched, next)
 	case errors.Is(err, chart.ErrUnreachable) && !r.trusts(url):
 		return fmt.Errorf("%w: %w (only the change names this host, so it got no credentials; pass %s)", ErrUnavailable, err, next)
 	case errors.Is(err, chart.ErrUnreachable), commitID.MatchString(src.Revision): // Argo CD can fetch a short ID

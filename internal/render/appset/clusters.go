@@ -11,15 +11,14 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/clustersecret"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 const localServer = "https://kubernetes.default.svc"
 
 // Clusters returns the clusters that have a Secret in Argo CD's namespace.
-type Clusters func() ([]clustersecret.Cluster, error)
+type Clusters func() ([]argocd.Cluster, error)
 
 type clusterGenerator struct {
 	Selector metav1.LabelSelector `json:"selector"`
@@ -66,13 +65,13 @@ func (g *generation) findClusters(gen *clusterGenerator) ([]object, error) {
 // selectClusters returns the parameters of the clusters that a selector matches, in the order of the names of their
 // Secrets. A local cluster without a Secret is among them only if the selector is empty. Only a flat list shows the order.
 // An Argo CD that has LocalClusterLast puts the other clusters in a random order, so ours is just one that it can choose.
-func (g *generation) selectClusters(registered []clustersecret.Cluster, selector metav1.LabelSelector, isOrdered bool) (list []object, err error) {
+func (g *generation) selectClusters(registered []argocd.Cluster, selector metav1.LabelSelector, isOrdered bool) (list []object, err error) {
 	isEmpty := len(selector.MatchLabels)+len(selector.MatchExpressions) == 0
-	matcher, err := metav1.LabelSelectorAsSelector(metav1.AddLabelToSelector(&selector, clustersecret.TypeLabel, clustersecret.ClusterType))
+	matcher, err := metav1.LabelSelectorAsSelector(metav1.AddLabelToSelector(&selector, argocd.TypeLabel, argocd.ClusterType))
 	if err != nil {
 		return nil, errors.New("clusters.selector: not a valid label selector")
 	}
-	for _, c := range slices.SortedFunc(slices.Values(registered), func(a, b clustersecret.Cluster) int { return cmp.Compare(a.Secret, b.Secret) }) {
+	for _, c := range slices.SortedFunc(slices.Values(registered), func(a, b argocd.Cluster) int { return cmp.Compare(a.Secret, b.Secret) }) {
 		if c.BadConfig {
 			return nil, fmt.Errorf("the config of the cluster Secret %s is not a JSON object; correct it", c.Secret)
 		}
@@ -80,7 +79,7 @@ func (g *generation) selectClusters(registered []clustersecret.Cluster, selector
 			list = append(list, g.clusterParameters(c))
 		}
 	}
-	if !isEmpty || slices.ContainsFunc(registered, func(c clustersecret.Cluster) bool { return strings.TrimRight(c.Server, "/") == localServer }) {
+	if !isEmpty || slices.ContainsFunc(registered, func(c argocd.Cluster) bool { return strings.TrimRight(c.Server, "/") == localServer }) {
 		return list, nil
 	}
 	local := object{"name": argocd.InClusterName, "nameNormalized": argocd.InClusterName, "server": localServer, "project": ""}
@@ -90,7 +89,7 @@ func (g *generation) selectClusters(registered []clustersecret.Cluster, selector
 	return slices.Insert(list, 0, local), nil
 }
 
-func (g *generation) clusterParameters(c clustersecret.Cluster) object {
+func (g *generation) clusterParameters(c argocd.Cluster) object {
 	params := object{"name": c.Name, "nameNormalized": normalize(c.Name), "server": c.Server, "project": c.Project}
 	metadata := object{}
 	for field, texts := range map[string]map[string]string{"labels": c.Labels, "annotations": c.Annotations} {

@@ -3,8 +3,8 @@ package appset_test
 import (
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/clustersecret"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/appset"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
@@ -22,7 +22,7 @@ spec:
       - clusters: {values: {own: "{{ .name }}", outer: "{{ .part }}"}}
   template: {metadata: {name: web}, spec: {project: "{{ .values.outer }} {{ .values.own }}"}}
 `)
-	noClusters := func() ([]clustersecret.Cluster, error) { return nil, nil }
+	noClusters := func() ([]argocd.Cluster, error) { return nil, nil }
 	for version, want := range map[argoversion.Version]string{
 		argoversion.MustParse("3.3.14"): "db <no value>",
 		argoversion.MustParse("3.4.0"):  "<no value> in-cluster",

@@ -8,11 +8,10 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/clustersecret"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -94,7 +93,7 @@ func (g *generation) unknownCluster(selector metav1.LabelSelector) object {
 		metadata[use[1]][use[2]] = UnknownValue
 	}
 	maps.Copy(metadata["labels"], selector.MatchLabels)
-	return g.clusterParameters(clustersecret.Cluster{
+	return g.clusterParameters(argocd.Cluster{
 		Name: UnknownCluster, Server: UnknownCluster, Project: UnknownValue, Labels: metadata["labels"], Annotations: metadata["annotations"],
 	})
 }

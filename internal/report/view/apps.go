@@ -10,7 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/applist"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
@@ -63,7 +63,7 @@ func (v View) AppTable(list *applist.List) report.Group {
 		table.Header = append(table.Header, "COMMIT", "BY", "SUBJECT")
 	}
 	for _, a := range list.Items {
-		row := []string{a.App, orDash(a.Chart), appspec.ShortRevision(orDash(a.Version)), overrideCount(a), changeDate(a)}
+		row := []string{a.App, orDash(a.Chart), argocd.ShortRevision(orDash(a.Version)), overrideCount(a), changeDate(a)}
 		if hasAppVersions {
 			row = append(row, orDash(a.AppVersion))
 		}

@@ -8,7 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -94,7 +94,7 @@ func (v View) SourceTable(items []argoapps.Listed) report.Group {
 	for _, a := range items {
 		source := phrase.Join(" ", a.Tool, cmp.Or(a.Chart, a.Path))
 		if a.RepoURL != "" || v.Wide {
-			source = phrase.Join(" ", source, appspec.ShortRevision(a.Revision))
+			source = phrase.Join(" ", source, argocd.ShortRevision(a.Revision))
 		}
 		row := []string{a.App, orDash(source), orDash(phrase.Join(" on ", a.Namespace, a.Cluster)), orDash(v.editPlace(a))}
 		if v.Wide {

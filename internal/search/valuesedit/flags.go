@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -55,7 +55,7 @@ func SetFlag(name string, value any) string {
 	encoded := phrase.JSON(value)
 	plain := strings.Trim(encoded, `"`)
 	read, err := (&values.Document{}).Set([]values.Assignment{{Name: "key", Value: plain}})
-	isPlain := plainValue.MatchString(plain) && !appspec.PrintsOtherwise(plain)
+	isPlain := plainValue.MatchString(plain) && !argocd.PrintsOtherwise(plain)
 	readsTheSame := err == nil && values.Equal(read.Values["key"], value)
 	if isPlain && readsTheSame {
 		return "--set " + phrase.ShellQuote(name+"="+plain)

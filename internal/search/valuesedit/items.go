@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
@@ -137,7 +137,7 @@ func (e ItemEdit) newValue(old any) (any, error) {
 		return e.removeFrom(items)
 	case Set:
 		// A string stays a string if a template would print the typed number with other digits.
-		if text, _ := old.(string); text != "" && appspec.PrintsOtherwise(e.Typed) {
+		if text, _ := old.(string); text != "" && argocd.PrintsOtherwise(e.Typed) {
 			return e.Typed, nil
 		}
 	case Replace, Delete: // Neither depends on the old value.

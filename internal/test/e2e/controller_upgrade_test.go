@@ -17,9 +17,8 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -70,14 +69,14 @@ func (u *unattended) upgradeTo(from, to string, meanwhile ...func()) (result upg
 	u.run(`cd platform; for chart in charts/*; do sed 's/chart: ` + firstVersion + `/chart: ` + to + `/' ../probe.yaml >$chart/templates/probe.yaml; done
 		git commit -qam Upgrade; git tag ` + to + `; git push -q --tags ` + u.charts.Dir + " main")
 
-	u.patch(argocd.RootApp, `{"metadata": {"annotations": {"`+appspec.SkipReconcile+`": "true"}}}`)
+	u.patch(argocd.RootApp, `{"metadata": {"annotations": {"`+argocd.SkipReconcile+`": "true"}}}`)
 	result.settings = u.consoleCommit(layout.SettingsFile, strings.Replace(u.git.File(u.t, layout.SettingsFile), from, to, 1))
 	u.eventually(func() error { return contains(u.git.File(u.t, applicationFile(hookApp)), to) })
 	u.awaitPoll()
 	for _, run := range meanwhile {
 		run()
 	}
-	u.patch(argocd.RootApp, `{"metadata": {"annotations": {"`+appspec.SkipReconcile+`": null}}}`)
+	u.patch(argocd.RootApp, `{"metadata": {"annotations": {"`+argocd.SkipReconcile+`": null}}}`)
 
 	u.eventually(func() (err error) {
 		runs := map[string]string{}
@@ -105,7 +104,7 @@ func (u *unattended) upgradeTo(from, to string, meanwhile ...func()) (result upg
 	}
 	result.mixtures = append(result.mixtures, u.mixedHistory(applications(), to)...)
 	for _, app := range slices.DeleteFunc(u.list(), isSuspended) {
-		if app.GetAnnotations()[appspec.SkipReconcile]+app.GetAnnotations()[appspec.Paused] != "" {
+		if app.GetAnnotations()[argocd.SkipReconcile]+app.GetAnnotations()[argocd.Paused] != "" {
 			u.t.Errorf("%s is still paused", app.GetName())
 		}
 	}
@@ -119,7 +118,7 @@ func (u *unattended) awaitPoll() {
 	u.eventually(func() error {
 		head := u.git.Head(u.t)
 		readers := slices.DeleteFunc(u.list(), func(app unstructured.Unstructured) bool {
-			return lastRepo(&app, "spec") != u.git.URL || app.GetAnnotations()[appspec.SkipReconcile] != ""
+			return lastRepo(&app, "spec") != u.git.URL || app.GetAnnotations()[argocd.SkipReconcile] != ""
 		})
 		if len(readers) == 0 {
 			return errors.New("no Application polls the values repo")
@@ -146,7 +145,7 @@ func (u *unattended) mixedHistory(events []watch.Event, version string) []string
 			a, err := argocd.New(synced.Object)
 			u.check(err)
 			deployed, _ := a.Deployed()
-			if deployed.Commit == "" || appspec.ShortRevision(pause.ChartOf(deployed.Application).Revision) == version {
+			if deployed.Commit == "" || argocd.ShortRevision(pause.ChartOf(deployed.Application).Revision) == version {
 				continue
 			}
 			id, err := a.ID()

@@ -9,7 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 )
 
@@ -53,8 +53,8 @@ func describeApplication(app *unstructured.Unstructured) string {
 		{"compared with", lastRepo(app, "status", "sync", "comparedTo")},
 		{"syncing from", lastRepo(app, "operation", "sync")},
 		{"last sync", field(app, "status", "operationState", "message")},
-		{"refresh", app.GetAnnotations()[appspec.Refresh]},
-		{"paused", app.GetAnnotations()[appspec.SkipReconcile]},
+		{"refresh", app.GetAnnotations()[argocd.Refresh]},
+		{"paused", app.GetAnnotations()[argocd.SkipReconcile]},
 		{"conditions", field(app, "status", "conditions")},
 	} {
 		if detail[1] != "" {

@@ -17,9 +17,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/clustersecret"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/appset"
@@ -55,7 +54,7 @@ func (f *fleet) generators(server string) {
 		f.Install(f.t, []byte(phrase.JSON(sets[name])))
 	}
 	files := func(context.Context, string, string) (fs.FS, error) { return os.DirFS(dir), nil }
-	clusters := func() ([]clustersecret.Cluster, error) { return clustersecret.Read(secrets), nil }
+	clusters := func() ([]argocd.Cluster, error) { return argocd.ReadClusters(secrets), nil }
 	for name, set := range sets {
 		apps, err := appset.GenerateForClusters(f.t.Context(), version, set, files, clusters)
 		fails := strings.HasPrefix(name, "fails")
@@ -116,7 +115,7 @@ func complete(tree any, url string) any {
 
 // declared returns the fields of an Application or a set that its controller does not write, as YAML.
 func (f *fleet) declared(object map[string]any) string {
-	out := map[string]any{"spec": appspec.NormalizeSpec(kubefields.NestedMap(object, "spec"))}
+	out := map[string]any{"spec": argocd.NormalizeSpec(kubefields.NestedMap(object, "spec"))}
 	for _, key := range []string{"namespace", "labels", "annotations", "finalizers"} {
 		out[key] = kubefields.NestedMap(object, "metadata")[key]
 	}

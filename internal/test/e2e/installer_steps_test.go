@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 )
 
@@ -64,10 +64,10 @@ func TestControllerConfirms(t *testing.T) {
 	u.installController()
 	u.inClone("values shop/web --set config.theme=light --push --wait")
 	u.inClone("values shop/web --set unread=true --push --yes") // It changes no object, so no sync confirms it.
-	u.eventually(func() error { return contains(u.app("shop-web").GetAnnotations()[appspec.Refreshed], u.git.Head(t)) })
+	u.eventually(func() error { return contains(u.app("shop-web").GetAnnotations()[argocd.Refreshed], u.git.Head(t)) })
 	u.aplSays("status", 0)
 
-	u.patch("shop-web", `{"metadata":{"annotations":{"`+appspec.Refreshed+`":null}},"status":{"operationState":null,"sync":null}}`)
-	u.eventually(func() error { return contains(u.app("shop-web").GetAnnotations()[appspec.Refreshed], u.git.Head(t)) })
+	u.patch("shop-web", `{"metadata":{"annotations":{"`+argocd.Refreshed+`":null}},"status":{"operationState":null,"sync":null}}`)
+	u.eventually(func() error { return contains(u.app("shop-web").GetAnnotations()[argocd.Refreshed], u.git.Head(t)) })
 	u.aplSays("status", 0)
 }

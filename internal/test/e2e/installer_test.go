@@ -21,14 +21,13 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 const (
@@ -264,10 +263,10 @@ func (u *unattended) removeInWindow() {
 func (u *unattended) removeWithController() {
 	worker := u.metadataOf("blog", "Deployment worker", "generation")
 	u.inClone("values blog/web --remove config.oidc --push")
-	u.patch("blog-web", `{"metadata":{"annotations":{"`+appspec.TakenOver+`":"{\"open\":true}"}}}`)
+	u.patch("blog-web", `{"metadata":{"annotations":{"`+argocd.TakenOver+`":"{\"open\":true}"}}}`)
 	u.installController()
 	u.awaitFields("blog", afterRemoval)
-	if u.metadataOf("blog", "Deployment worker", "generation") != worker || u.app("blog-web").GetAnnotations()[appspec.TakenOver] != "" {
+	if u.metadataOf("blog", "Deployment worker", "generation") != worker || u.app("blog-web").GetAnnotations()[argocd.TakenOver] != "" {
 		u.t.Error("worker has rolled, or the record of a takeover has stayed")
 	}
 

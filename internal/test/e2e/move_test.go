@@ -16,8 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/yaml"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 )
 
 const (
@@ -204,7 +203,7 @@ func (p *platform) moveArtifacts() {
 
 	// Auto-sync returns at once. After a plain git push, the root app would sync the commit before the rollback.
 	// A comparison that is under way can still start a sync. The refresh ends after it, so the wait sees that sync.
-	p.patch(argocd.RootApp, `{"metadata":{"annotations":{"`+appspec.Refresh+`":"normal"}},"spec":{"syncPolicy":{"automated":null}}}`)
+	p.patch(argocd.RootApp, `{"metadata":{"annotations":{"`+argocd.Refresh+`":"normal"}},"spec":{"syncPolicy":{"automated":null}}}`)
 	p.waitUntilSynced()
 	p.run("kubectl-apl rollback -f backup.yaml --repo values")
 	p.run("kubectl-apl rollback -f backup.yaml --repo values --push")

@@ -19,12 +19,11 @@ import (
 	"k8s.io/client-go/restmapper"
 	"sigs.k8s.io/yaml"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 // platform is testdata/platform, deployed by Argo CD. The scratch folder has its charts and exports in platform/, and
@@ -211,7 +210,7 @@ func (p *platform) waitUntilSynced() {
 }
 
 func isSuspended(app unstructured.Unstructured) bool {
-	return app.GetAnnotations()[appspec.Suspended] != ""
+	return app.GetAnnotations()[argocd.Suspended] != ""
 }
 
 // objects returns every object that an Application deploys, and the Applications, by "Kind namespace/name".

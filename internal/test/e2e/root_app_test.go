@@ -16,8 +16,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 )
 
 var printedPatch = regexp.MustCompile(`kubectl patch .*`)
@@ -53,7 +52,7 @@ func (p *platform) stall(name, old string, field ...string) {
 // awaitRefusal refreshes the root app until a command prints the API server's refusal of a field.
 func (p *platform) awaitRefusal(command, field string) {
 	p.eventually(func() error {
-		p.patch(argocd.RootApp, `{"metadata":{"annotations":{"`+appspec.Refresh+`":"normal"}}}`)
+		p.patch(argocd.RootApp, `{"metadata":{"annotations":{"`+argocd.Refresh+`":"normal"}}}`)
 		return contains(p.run("! kubectl-apl "+command), field+": Required value")
 	})
 }
@@ -140,7 +139,7 @@ func (p *platform) handOffAfterPush() {
 	p.run(`cd values; printf 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: notes}\n' >` + file + "; git add -A; git commit -qm 'Add notes'")
 	p.push()
 	p.waitUntilSynced()
-	p.patch(argocd.RootApp, `{"metadata":{"annotations":{"`+appspec.Refresh+`":"normal"}},"spec":{"syncPolicy":{"automated":null}}}`)
+	p.patch(argocd.RootApp, `{"metadata":{"annotations":{"`+argocd.Refresh+`":"normal"}},"spec":{"syncPolicy":{"automated":null}}}`)
 	p.waitUntilSynced()
 	report := p.run("cd values; git rm -q " + file + "; git commit -qm 'Remove notes'; git push -q; ! kubectl-apl handoff apps")
 	p.check(contains(report, "the first sync would prune: ConfigMap notes"))

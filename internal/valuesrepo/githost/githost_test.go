@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/githost"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 func application(t *testing.T, name, source string) *argocd.Application {

@@ -14,7 +14,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
@@ -22,7 +22,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/appset"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/runner"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
@@ -208,7 +207,7 @@ func (p *Plan) checkChanges(live, next *argocd.Application) {
 		p.add(rulePrunes, finding.Warning, live.Name(), p.New+" turns pruning on, so the next sync deletes what the app no longer renders",
 			"see what that is with argocd app diff "+phrase.ShellQuote(live.Name()))
 	}
-	before, after := kubefields.NestedMap(appspec.NormalizeSpec(live.Object()), "spec"), kubefields.NestedMap(appspec.NormalizeSpec(next.Object()), "spec")
+	before, after := kubefields.NestedMap(argocd.NormalizeSpec(live.Object()), "spec"), kubefields.NestedMap(argocd.NormalizeSpec(next.Object()), "spec")
 	changed := slices.DeleteFunc(values.Keys(before, after), func(key string) bool { return values.Equal(before[key], after[key]) })
 	if len(changed) > 0 {
 		p.add(ruleChanges, finding.Warning, live.Name(), p.New+" changes spec."+strings.Join(changed, ", spec."), "check that this is intended")

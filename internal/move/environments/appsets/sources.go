@@ -7,13 +7,12 @@ import (
 	"io/fs"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/proof"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -47,7 +46,7 @@ func sourcesOf(a *argocd.Application) ([]*source, error) {
 			return nil, err
 		}
 		tree, _ := values.Lookup(a.Object(), at)
-		fields := appspec.NormalizeSpec(values.Merge(kubefields.NestedMap(tree), object{"ref": ""}))
+		fields := argocd.NormalizeSpec(values.Merge(kubefields.NestedMap(tree), object{"ref": ""}))
 		named := object{}
 		possible := object{}
 		for _, other := range all {
