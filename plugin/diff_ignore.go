@@ -12,8 +12,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitmatch"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
-	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 

@@ -6,9 +6,9 @@ import (
 	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
-	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 

@@ -17,10 +17,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/applist"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/severity"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/environments"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
@@ -165,7 +165,7 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 		return err
 	}
 	if o.chartsOptional {
-		result.Findings = severity.ByRule{check.RuleChart: finding.Warning}.Apply(result.Findings)
+		result.Findings = config.Severities{check.RuleChart: finding.Warning}.Apply(result.Findings)
 	}
 	read := func(name string) ([]byte, error) {
 		if o.texts != nil {

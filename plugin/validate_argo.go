@@ -10,13 +10,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/validate"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/rules"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/severity"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
-	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -43,7 +42,7 @@ func (o *validateOptions) runInArgoRepo(ctx context.Context, names []string) err
 	if err != nil {
 		return err
 	}
-	if err := severity.CheckIDs(settings, ruleIDs(), "run kubectl apl explain to list the rules"); err != nil {
+	if err := config.CheckRuleIDs(settings, ruleIDs(), "run kubectl apl explain to list the rules"); err != nil {
 		return err
 	}
 	result, err := withEachHelm(o.helm, func(major helmversion.Major) (*check.Result, error) {

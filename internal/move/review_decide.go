@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/rules"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/severity"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -15,7 +15,7 @@ import (
 // decide returns the findings about a change, with an error for each that holds the app.
 func (r *reviewer) decide(c change, found reviewed) []finding.Finding {
 	writer := decision.Writer{Follows: true, HasOverrides: r.hasUserValues(c), HasAgreed: slices.Contains(r.acceptedRisks, c.id)}
-	lowered := severity.BelowError(r.config) // .apl.yaml may let a change through, but must never block one.
+	lowered := config.SeveritiesBelowError(r.config) // .apl.yaml may let a change through, but must never block one.
 	brought := lowered.Apply(found.brought)
 	for i := range brought {
 		f := &brought[i]

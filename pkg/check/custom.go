@@ -4,12 +4,11 @@ import (
 	"context"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/schema"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/severity"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
-	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -19,13 +18,13 @@ import (
 // the exceptions and severities configured in .apl.yaml. It is safe for concurrent use.
 type Custom struct {
 	run        *run
-	severities severity.ByRule
+	severities config.Severities
 }
 
 // NewCustom returns a Custom configured by c. Unlike Run, it ignores entries for unknown rules. It also ignores a
 // severity set for values-parse, because text that Helm misreads cannot be validated.
 func NewCustom(c *config.Config, detector *secret.Detector, schemas *schema.Cache) *Custom {
-	severities := severity.Configured(c)
+	severities := config.SeveritiesOf(c)
 	scanner, _ := scan.New(c, detector) // an exception for an unknown rule matches nothing
 	delete(severities, RuleParse)
 	return &Custom{run: &run{in: Input{Config: c, Detector: detector, Schemas: schemas}, scanner: scanner}, severities: severities}

@@ -6,11 +6,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/release"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/schema"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
-	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 )
 
 // Input is a values repo and the dependencies needed to check it.

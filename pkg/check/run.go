@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/severity"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
@@ -45,7 +45,7 @@ func Run(ctx context.Context, in Input, options Options) (*Result, error) {
 			return nil, err
 		}
 	}
-	found := withSeverities(r.found, severity.Configured(in.Config))
+	found := withSeverities(r.found, config.SeveritiesOf(in.Config))
 	return &Result{Findings: found, Checked: r.checked, Rendered: int(r.rendered.Load()), Objects: r.counts}, nil
 }
 

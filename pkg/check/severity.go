@@ -4,8 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/severity"
-	"github.com/kubectl-apl/kubectl-apl/pkg/config"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -15,11 +14,11 @@ func checkRuleIDs(c *config.Config) error {
 	for _, r := range Rules() {
 		known = append(known, r.ID)
 	}
-	return severity.CheckIDs(c, known, "valid rules: "+strings.Join(known, ", "))
+	return config.CheckRuleIDs(c, known, "valid rules: "+strings.Join(known, ", "))
 }
 
 // withSeverities returns the findings with the configured severities, sorted and without duplicates.
-func withSeverities(found []finding.Finding, configured severity.ByRule) []finding.Finding {
+func withSeverities(found []finding.Finding, configured config.Severities) []finding.Finding {
 	found = configured.Apply(found)
 	slices.SortFunc(found, finding.Compare)
 	return slices.Compact(found)

@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
-	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )

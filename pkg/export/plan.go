@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"

@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/release"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
@@ -16,7 +17,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
-	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"

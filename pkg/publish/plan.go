@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/artifact"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
-	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/export"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"

@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/release"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
-	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/reconcile"
 )

@@ -7,10 +7,10 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
 )
 

@@ -5,10 +5,9 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/severity"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
-	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -45,7 +44,7 @@ func useSetting(e operator.Enforced) string {
 //
 // It reads only the value files of the two apps. Of these files, only a.Custom is required.
 func (a App) NewlyReverted(before App, settings *config.Config, detector *secret.Detector) (findings []finding.Finding) {
-	configured := cmp.Or(severity.Configured(settings)[RuleReverted], finding.Error)
+	configured := cmp.Or(config.SeveritiesOf(settings)[RuleReverted], finding.Error)
 	if configured == config.Off {
 		return nil
 	}

@@ -14,9 +14,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/confignames"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
-	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"

@@ -8,6 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/schema"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
@@ -15,7 +16,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
-	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )

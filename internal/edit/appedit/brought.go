@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/severity"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -34,7 +34,7 @@ func (e *Edits) Brought() (found []finding.Finding) {
 	if e.allowsImmutable {
 		found = slices.DeleteFunc(found, func(f finding.Finding) bool { return f.Rule == string(syncrisk.Immutable) })
 	}
-	return severity.BelowError(e.Apps[0].After.Config).Apply(found)
+	return config.SeveritiesBelowError(e.Apps[0].After.Config).Apply(found)
 }
 
 // unreadKeys returns a warning for each key that the edit gives a value, although the chart does not read it. An edit that only

@@ -11,9 +11,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/severity"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
@@ -90,7 +90,7 @@ func problemsInFiles(ctx context.Context, checker cause.Checker, a App, texts ma
 		problems[i].InManifest = cause.Position{File: cmp.Or(at.File, a.EditFile), Line: at.Line, Column: at.Column}
 	}
 	found := slices.Concat(result.Findings(problems, a.Detector), result.Risks(a.Detector))
-	return severity.Configured(a.Config).Apply(found), result.Counts
+	return config.SeveritiesOf(a.Config).Apply(found), result.Counts
 }
 
 // PastOfLine returns the last commit of a line in one of an app's files.

@@ -11,10 +11,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/severity"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
-	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -226,7 +225,7 @@ func refusals(a App, entry result.App, allowImmutable bool) (found []finding.Fin
 // isLowered reports whether .apl.yaml gives a rule a severity below error. The edit is then not refused, and a write
 // needs consent instead.
 func isLowered(settings *config.Config, rule string) bool {
-	_, lowered := severity.BelowError(settings)[rule]
+	_, lowered := config.SeveritiesBelowError(settings)[rule]
 	return lowered
 }
 

@@ -16,15 +16,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/severity"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmdiff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
-	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -60,7 +59,7 @@ type validator struct {
 	rules appedit.Rules
 	// unexcepted finds the secrets that .apl.yaml accepts too.
 	unexcepted *check.Custom
-	severities severity.ByRule
+	severities config.Severities
 	checker    cause.Checker
 	sides      *source.Repo
 	change     *baseline.Change
@@ -153,7 +152,7 @@ func newValidator(sides *source.Repo, change *baseline.Change, previewed *previe
 	known := request.Cluster
 	return &validator{
 		Input: request, index: argoapps.Of(previewed.Apps, request.Request),
-		rules: appedit.NewRules(&settings, request.Schemas, nil), severities: severity.Configured(request.Config),
+		rules: appedit.NewRules(&settings, request.Schemas, nil), severities: config.SeveritiesOf(request.Config),
 		unexcepted: appedit.NewRules(&config.Config{Helm: request.Helm}, request.Schemas, nil).Checks,
 		checker:    cause.Checker{Server: known.Server(request.Server, true), Cluster: known, Definitions: previewed.Definitions, KubeVersion: known.KubeVersion},
 		sides:      sides,

@@ -7,10 +7,10 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
-	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 

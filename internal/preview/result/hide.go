@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/config"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 )
 
 // Hide marks the objects and fields that the entries of preview.hide match. It removes nothing, so risks, findings and

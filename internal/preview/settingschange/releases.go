@@ -9,11 +9,11 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )

@@ -3,10 +3,10 @@ package excepted_test
 import (
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/excepted"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 )

@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
-	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 

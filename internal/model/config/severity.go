@@ -1,5 +1,5 @@
 // Package severity gives findings the severities that .apl.yaml sets for their rules.
-package severity
+package config
 
 import (
 	"cmp"
@@ -9,18 +9,17 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// ByRule maps rule ids to their severity. config.Off disables a rule.
-type ByRule map[string]finding.Severity
+// Severities maps rule ids to their severity. config.Off disables a rule.
+type Severities map[string]finding.Severity
 
-// Configured returns the severities that c sets, including those of unknown rules. Outside a values repo, the problems of
+// SeveritiesOf returns the severities that c sets, including those of unknown rules. Outside a values repo, the problems of
 // objects have rule ids of their own, which an entry for the values covers too.
-func Configured(c *config.Config) ByRule {
-	severities := ByRule{}
+func SeveritiesOf(c *Config) Severities {
+	severities := Severities{}
 	for _, r := range c.Rules {
 		severities[r.Rule] = r.Severity
 	}
@@ -32,16 +31,16 @@ func Configured(c *config.Config) ByRule {
 	return severities
 }
 
-// BelowError is like Configured, but leaves out the rules that c sets to error.
-func BelowError(c *config.Config) ByRule {
-	severities := Configured(c)
+// SeveritiesBelowError is like Configured, but leaves out the rules that c sets to error.
+func SeveritiesBelowError(c *Config) Severities {
+	severities := SeveritiesOf(c)
 	maps.DeleteFunc(severities, func(_ string, s finding.Severity) bool { return s == finding.Error })
 	return severities
 }
 
-// CheckIDs returns an error with the position of each rule in c that is not known. The message suggests a similar rule, or
+// CheckRuleIDs returns an error with the position of each rule in c that is not known. The message suggests a similar rule, or
 // else ends with the next step.
-func CheckIDs(c *config.Config, known []string, next string) error {
+func CheckRuleIDs(c *Config, known []string, next string) error {
 	var problems []error
 	for _, r := range c.Rules {
 		if !slices.Contains(known, r.Rule) {
@@ -53,11 +52,11 @@ func CheckIDs(c *config.Config, known []string, next string) error {
 }
 
 // Apply returns a copy of the findings with these severities, and without the findings of disabled rules.
-func (s ByRule) Apply(found []finding.Finding) []finding.Finding {
+func (s Severities) Apply(found []finding.Finding) []finding.Finding {
 	kept := make([]finding.Finding, 0, len(found))
 	for _, f := range found {
 		f.Severity = cmp.Or(s[f.Rule], f.Severity)
-		if f.Severity != config.Off {
+		if f.Severity != Off {
 			kept = append(kept, f)
 		}
 	}

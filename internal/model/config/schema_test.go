@@ -22,7 +22,7 @@ import (
 
 func schemaText(t *testing.T) []byte {
 	t.Helper()
-	text, err := os.ReadFile("../../docs/schema/apl.schema.json")
+	text, err := os.ReadFile("../../../docs/schema/apl.schema.json")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -154,7 +154,7 @@ helm: 3`
 }
 
 func TestSchemaAcceptsTheManual(t *testing.T) {
-	pages, err := filepath.Glob("../../docs/reference/*.md")
+	pages, err := filepath.Glob("../../../docs/reference/*.md")
 	if err != nil {
 		t.Fatal(err)
 	}
