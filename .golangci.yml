@@ -99,7 +99,7 @@ linters:
             - *all
             - "!**/internal/controller/clone/**"
             - "!**/internal/git/filelog/**"
-            - "!**/pkg/gitrepo/**"
+            - "!**/internal/git/gitrepo/**"
           deny: [{pkg: github.com/go-git, desc: *confined}]
         client-go:
           files:

@@ -209,7 +209,7 @@ QUICK_TESTS := 1
 # The packages that take longest start first, so that no core waits for them at the end.
 .PHONY: test
 test: ## Run the tests that need only Go and git, with few random draws, and without most scripts and the dearest tests
-	QUICK_TESTS=$(QUICK_TESTS) $(GO_TEST) -short ./plugin ./pkg/gitrepo ./internal/move ./...
+	QUICK_TESTS=$(QUICK_TESTS) $(GO_TEST) -short ./plugin ./internal/git/gitrepo ./internal/move ./...
 	@test -z '$(QUICK_TESTS)' || echo 'Passed. The next level is .ci/run: it adds the other scripts, the checks, an API server, the race detector and Argo CD.'
 
 .PHONY: test-all

@@ -3,10 +3,10 @@ package plugin
 import (
 	"context"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
 // deps returns the dependencies of a workflow that needs neither charts nor helmfile.

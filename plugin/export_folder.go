@@ -7,7 +7,7 @@ import (
 	"os"
 	"path"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 

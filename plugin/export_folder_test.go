@@ -8,7 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 )
 
 // TestFolder holds that a folder gets all files or none, and nothing outside of it is touched.

@@ -9,10 +9,10 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/schema"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
 // chartFlags select the sources of charts.

@@ -3,7 +3,7 @@ package plugin
 import (
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 )
 
 // TestWriteOvertaken holds that a run which another overtook does not claim to have left files in the work tree.

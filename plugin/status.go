@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
@@ -16,7 +17,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	appstatus "github.com/kubectl-apl/kubectl-apl/pkg/status"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )

@@ -15,10 +15,10 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/baseline"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 

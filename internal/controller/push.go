@@ -11,9 +11,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
 // errOperatorWrote aborts a commit that may hold only part of the changes that apl-operator is making.

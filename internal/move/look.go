@@ -8,8 +8,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
 // Look reads the objects that a push has changed. It gets the state of the branch before the run.

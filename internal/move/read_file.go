@@ -4,7 +4,7 @@ import (
 	"io/fs"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 )
 
 // readFile has the signature of gitrepo.Repo.HeadFile.

@@ -11,10 +11,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
 const (

@@ -16,7 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 )
 
-// Git fetches remote repos. pkg/gitrepo implements it.
+// Git fetches remote repos. internal/git/gitrepo implements it.
 type Git interface {
 	// Resolve returns the commit of a revision on the remote: a branch, a tag, HEAD (or ""), a version range, or a full
 	// commit ID, which needs no network. The error wraps fs.ErrNotExist if the remote lacks the revision, and never

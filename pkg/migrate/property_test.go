@@ -11,9 +11,9 @@ import (
 	helmvalues "helm.sh/helm/v3/pkg/cli/values"
 	"pgregory.net/rapid"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 )
 

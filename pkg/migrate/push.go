@@ -1,6 +1,6 @@
 package migrate
 
-import "github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+import "github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 
 // Pushed describes a completed push.
 type Pushed struct {

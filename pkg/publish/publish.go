@@ -4,9 +4,9 @@
 package publish
 
 import (
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
 // APIVersion and Kind identify the JSON and YAML format of a Plan. Within a version, fields may be added, but existing

@@ -21,8 +21,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
 const (

@@ -13,8 +13,8 @@ import (
 	"time"
 	"unicode"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
 const password = "otter/p@ss word"

@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
 // mustSyncLarge is like mustSync, but does not ask git, which cannot read a pack that lacks its large objects.

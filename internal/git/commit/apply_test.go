@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 )
 
 // repo records its calls. Its remote has always moved on.

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 

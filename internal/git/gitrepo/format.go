@@ -7,7 +7,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gitconfig"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo/internal/gitconfig"
 )
 
 // harmlessExtension matches the repository extensions that do not affect go-git.

@@ -10,8 +10,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo/internal/gitconfig"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gitconfig"
 )
 
 // list is what git config --list shows, in order: "key=value", with "true" for a key without "=".

@@ -16,7 +16,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitmatch"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gitconfig"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo/internal/gitconfig"
 )
 
 const (

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo/internal/gitconfig"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gitconfig"
 )
 
 // tracking returns the remote and the ref that a branch pulls from. Both are "" for a branch without an upstream.

@@ -15,7 +15,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gitconfig"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo/internal/gitconfig"
 )
 
 // Delegates returns the reasons why committing the changes needs the git binary: hooks, signing, filters, or the

@@ -17,9 +17,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
 // upstream is a repo with two branches, tags of both kinds, and a history.

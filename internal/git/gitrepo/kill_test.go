@@ -328,7 +328,7 @@ func chmod(path string, mode os.FileMode) func(*testing.T, gittest.Repo) {
 func TestKilledRelease(t *testing.T) { bothWays(t, testKilledRelease) }
 
 func testKilledRelease(t *testing.T, way Option) {
-	journal, err := os.ReadFile("../../testdata/compat/journal.json")
+	journal, err := os.ReadFile("../../../testdata/compat/journal.json")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo/internal/gitconfig"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gitconfig"
 )
 
 // Repo is an open work tree with its repository. It is not safe for concurrent use.
