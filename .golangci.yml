@@ -44,10 +44,10 @@ linters:
             - &all "${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**"
             - "!$test"
             - "!**/internal/render/helmsdk/*.go"
-            - "!**/pkg/chart/*.go"
+            - "!**/internal/render/chart/*.go"
             - "!**/pkg/values/*.go"
           deny: [{pkg: helm.sh/helm, desc: &confined ".golangci.yml confines this library to other packages"}]
-        helm-in-values: # It takes Helm's merge and coalescing. Loading and rendering belong to pkg/chart.
+        helm-in-values: # It takes Helm's merge and coalescing. Loading and rendering belong to internal/render/chart.
           list-mode: lax
           files: ["**/pkg/values/*.go", "!$test"]
           deny: [{pkg: helm.sh/helm, desc: *confined}]
@@ -92,7 +92,7 @@ linters:
           files: [*all, "!**/internal/model/manifest/*.go"]
           deny: [{pkg: github.com/argoproj/gitops-engine, desc: *confined}]
         oci:
-          files: [*all, "!**/pkg/chart/*.go"]
+          files: [*all, "!**/internal/render/chart/*.go"]
           deny: [{pkg: oras.land/oras-go, desc: *confined}, {pkg: github.com/opencontainers/image-spec, desc: *confined}]
         go-git:
           files:
@@ -198,7 +198,7 @@ linters:
             - "**/pkg/app/*.go"
             - "**/internal/model/argocd/*.go"
             - "**/internal/model/artifact/*.go"
-            - "**/pkg/catalog/*.go"
+            - "**/internal/render/catalog/*.go"
             - "**/pkg/check/*.go"
             - "**/internal/model/config/*.go"
             - "**/pkg/drift/*.go"

@@ -246,7 +246,7 @@ test-long: controlplane ## Run the long sweeps: load, memory bounds, slow links,
 # Each check draws ten triples.
 .PHONY: test-helm
 test-helm: ## Compare 100,000 random triples of defaults, managed and live values with Helm 3 and Helm 4
-	RAPID_CHECKS=10000 $(GO) test -count 1 -timeout 2h -run '^TestTriples' ./pkg/chart
+	RAPID_CHECKS=10000 $(GO) test -count 1 -timeout 2h -run '^TestTriples' ./internal/render/chart
 
 E2E_TEST = $(ASSETS) ARGOCD_ASSETS='$(CURDIR)/$(ARGOCD)' PATH='$(CURDIR)/bin':"$$PATH" $(TEST) -vet=off -count 1
 
@@ -264,7 +264,7 @@ test-argocd: argocd ## Run the move, the controller and a short judge on a real 
 .PHONY: test-e2e
 test-e2e: argocd $(KUBECTL) ## Run all tests on a real Argo CD and its Helm
 	KUBECTL='$(CURDIR)/$(KUBECTL)' $(E2E_TEST) -tags e2e,long -parallel 16 -timeout 35m ./internal/test/e2e
-	HELM='$(CURDIR)/$(ARGOCD)/helm' $(E2E_TEST) -tags e2e,long -run '^TestHelmProgram' ./pkg/chart
+	HELM='$(CURDIR)/$(ARGOCD)/helm' $(E2E_TEST) -tags e2e,long -run '^TestHelmProgram' ./internal/render/chart
 	$(E2E_TEST) -tags e2e -run '^TestKustomizeProgram' ./internal/render
 
 .PHONY: test-judge

@@ -16,7 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/submission"
-	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/catalog"
 )
 
 func manifests(t *testing.T, o config.Options) []byte {

@@ -16,8 +16,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/submission"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/catalog"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
-	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 )
 
 const (

@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/schema"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 )
 
 // chartFlags select the sources of charts.

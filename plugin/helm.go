@@ -6,7 +6,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
-	"github.com/kubectl-apl/kubectl-apl/internal/render/helmdiff"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
@@ -42,6 +42,6 @@ func withEachHelm(major helmversion.Major, validate func(helmversion.Major) (*ch
 	if err != nil {
 		return nil, err
 	}
-	result.Findings = helmdiff.Union(old.Findings, result.Findings)
+	result.Findings = helmtemplate.UnionOfVersions(old.Findings, result.Findings)
 	return result, nil
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
-	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/catalog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )

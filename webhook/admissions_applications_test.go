@@ -15,8 +15,8 @@ import (
 	"k8s.io/client-go/dynamic"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/catalog"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
-	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 )
 
 func helmOf(key string, value any) edit {

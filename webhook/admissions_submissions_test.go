@@ -18,10 +18,10 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/submission"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/catalog"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
 // ada may submit, and patch the Applications of the apps; eve may submit only.

@@ -20,7 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/catalog"
 )
 
 func applicationKind() schema.GroupVersionKind {

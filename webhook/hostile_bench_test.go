@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
 const serveHostile = "hostile"

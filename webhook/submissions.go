@@ -9,8 +9,8 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/catalog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/admission"
-	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 )
 
 // submissions reviews ConfigMaps that submit custom values.

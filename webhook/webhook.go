@@ -18,8 +18,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/instances"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/catalog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/admission"
-	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 )
 
 // The paths that the ValidatingWebhookConfiguration refers to.

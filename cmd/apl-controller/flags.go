@@ -14,7 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/controller"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/catalog"
 )
 
 type flags struct {

@@ -12,9 +12,9 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/render/catalog"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
-	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 )
 
 // The values repo and a chart are behind a private CA, and the chart's password is wrong at first. When the process ends,

@@ -11,7 +11,7 @@ import (
 	"path"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 )
 
 // gitWithLogins adds a login to the URLs of private repos. The image has no git, and so no credential helper. The

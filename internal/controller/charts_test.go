@@ -16,8 +16,8 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
 const (

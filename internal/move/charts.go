@@ -7,8 +7,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
 // BuiltInKubernetes is the Kubernetes version to render for without a cluster.

@@ -18,9 +18,9 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/submission"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )

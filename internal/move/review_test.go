@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/reconcile"
 )
 

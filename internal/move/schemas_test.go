@@ -5,8 +5,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/catalog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 )
 
 // published reports whether the webhook gets an app's managed values, from the clone or else from spec.source.

@@ -19,9 +19,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/runner"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
 func (r Request) loader(repo *source.Repo, workers *runner.Tools) *render.Loader {

@@ -15,8 +15,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
 // maxReleaseName is Helm's limit, in characters.

@@ -11,9 +11,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
 // helmChoice gives a chart the Helm of the loader, or Helm 4 if Loader.MayUseHelm4 is set and only that renders it. It is safe

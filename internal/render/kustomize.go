@@ -15,9 +15,9 @@ import (
 	"sigs.k8s.io/kustomize/api/types"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
 // KustomizationFiles returns the names that make a folder a kustomization.

@@ -16,10 +16,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
 // inflatedChart is an entry of helmCharts, with the files that it reads.

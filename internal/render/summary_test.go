@@ -7,8 +7,8 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/chartserver"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
 const applicationText = "apiVersion: argoproj.io/v1alpha1\nkind: Application\n"

@@ -9,9 +9,9 @@ import (
 
 	"sigs.k8s.io/yaml"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/speed"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
 // BenchmarkValues judges values that are fine, as most are. It reports its median as a multiple of the floor's, "x-floor": Helm's parser reading the same

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 )
 
 // TestSchemaCases are cases D1 to D15 of schemas that went wrong elsewhere, as admission answers them; D13 is in TestHostileSchemas.

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/catalog"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
-	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 )
 
 // No bound is met by real values: those of the platform's charts, comments and all, and those that the platform computes.

@@ -12,9 +12,9 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/schema"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/catalog"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
 // TestMain silences Helm's library, which logs what it skips while it coalesces.

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/schema"
-	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/catalog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 )
 

@@ -6,9 +6,9 @@ import (
 	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
-	"github.com/kubectl-apl/kubectl-apl/internal/render/helmdiff"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
@@ -31,7 +31,7 @@ func (r *run) checkValues(ctx context.Context, u *unit) []finding.Finding {
 		c.overrides(ctx, managed, custom)
 		if r.in.Config.Helm == helmversion.Both {
 			at := finding.Finding{App: u.id.String(), File: layout.ApplicationFile(u.id)}
-			c.findings = append(c.findings, helmdiff.Keys(at, c.loaded, c.files, r.in.Detector)...)
+			c.findings = append(c.findings, helmtemplate.KeysThatDiffer(at, c.loaded, c.files, r.in.Detector)...)
 		}
 	}
 	return c.findings
@@ -41,8 +41,8 @@ func (r *run) checkValues(ctx context.Context, u *unit) []finding.Finding {
 type valueCheck struct {
 	run      *run
 	unit     *unit
-	files    []helmdiff.File // the files read so far
-	loaded   *chart.Chart    // nil if the chart was not loaded
+	files    []helmtemplate.ValuesFile // the files read so far
+	loaded   *chart.Chart              // nil if the chart was not loaded
 	findings []finding.Finding
 	refused  map[string]bool // custom paths that violate the schema, or break the render or an object
 }
@@ -82,7 +82,7 @@ func (c *valueCheck) text(file string, text []byte) *values.Document {
 		c.add(RuleParse, finding.Error, f)
 		return nil
 	}
-	c.files = append(c.files, helmdiff.File{Name: file, Text: text})
+	c.files = append(c.files, helmtemplate.ValuesFile{Name: file, Text: text})
 	if bytes.HasSuffix(text, []byte("\n")) || !c.run.in.Config.Helm.Is4() { // Helm 4 adds a missing newline
 		if doc, ok := values.Skim(file, text); ok { // most files are valid and need no line numbers
 			c.secrets(doc)

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/schema"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 

@@ -4,7 +4,7 @@
 //
 // A chart's interface is its values.schema.json, or its values.yaml if it has no schema, plus the interfaces of its
 // subcharts under their keys. Value files are checked as Helm checks them: they are coalesced with the chart's defaults
-// (pkg/chart) and validated against the schemas (internal/model/schema).
+// (internal/render/chart) and validated against the schemas (internal/model/schema).
 package drift
 
 import (
@@ -12,8 +12,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/schema"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 

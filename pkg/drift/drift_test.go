@@ -18,10 +18,10 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/schema"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/drift"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )

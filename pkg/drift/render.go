@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )

@@ -6,7 +6,7 @@ import (
 	"io/fs"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 

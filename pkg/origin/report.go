@@ -1,10 +1,10 @@
 // Package origin reports the file and line that set each effective value of an app, and the values that it overrides.
-// It also applies --set to a custom file. It reads no files and validates nothing: pkg/chart traces the values, and
+// It also applies --set to a custom file. It reads no files and validates nothing: internal/render/chart traces the values, and
 // pkg/check finds unknown keys.
 package origin
 
 import (
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )

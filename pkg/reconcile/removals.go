@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 )
 
 func TestOnlyAChartThatCanReadOtherKeysIsAnUpgrade(t *testing.T) {

@@ -17,7 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/apps"
 	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/ops"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"

@@ -28,7 +28,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/ops"
 	vendor "github.com/kubectl-apl/kubectl-apl/internal/model/schema"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
-	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/catalog"
 )
 
 // recheck is the polling interval for objects that are not watched: a missing CRD, a ConfigMap, a Backup.

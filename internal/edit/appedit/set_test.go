@@ -9,9 +9,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
 // setRequest returns the request of kubectl apl set with some words.

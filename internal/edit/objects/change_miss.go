@@ -8,10 +8,10 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/templatereads"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )

@@ -22,7 +22,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
-	"github.com/kubectl-apl/kubectl-apl/internal/render/helmdiff"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -223,15 +223,15 @@ func (v *validator) checkEntry(ctx context.Context, entry preview.Entry) (found,
 
 // helmDifferences returns a finding for each key to which Helm 3 and Helm 4 give other values.
 func (v *validator) helmDifferences(a appedit.App, entry preview.Entry) []finding.Finding {
-	var files []helmdiff.File
+	var files []helmtemplate.ValuesFile
 	for _, layer := range a.Layers {
 		text := layer.Text
 		if layer.Document != nil && (text == nil || layer.IsOpaque) {
 			text, _ = values.Marshal(layer.Values) // These values were parsed from YAML.
 		}
-		files = append(files, helmdiff.File{Name: layer.File, Text: text})
+		files = append(files, helmtemplate.ValuesFile{Name: layer.File, Text: text})
 	}
-	found := helmdiff.Keys(finding.Finding{App: a.Name}, a.Chart, files, v.Detector)
+	found := helmtemplate.KeysThatDiffer(finding.Finding{App: a.Name}, a.Chart, files, v.Detector)
 	for i, f := range found {
 		layer, key := a.LayerOf(appedit.KeyIn(f))
 		f.File, f.Line, f.Column = entry.Pair.After.File, entry.Pair.After.Line, 0

@@ -12,9 +12,9 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
 const repoRoot = "../../.."

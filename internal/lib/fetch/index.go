@@ -8,7 +8,7 @@ import (
 	"sync"
 )
 
-// Parsed is an index as Helm has parsed it. Only pkg/chart knows Helm's type.
+// Parsed is an index as Helm has parsed it. Only internal/render/chart knows Helm's type.
 type Parsed interface {
 	Has(chart, revision string) bool
 }

@@ -15,8 +15,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 

@@ -85,7 +85,7 @@ func (c *Cache) Prepare(ctx context.Context, charts []Chart) {
 	wanted := map[*cached]bool{}
 	var compile []Chart
 	var add func(charts []Chart)
-	add = func(charts []Chart) { // pkg/chart limits the depth of this recursion
+	add = func(charts []Chart) { // internal/render/chart limits the depth of this recursion
 		for _, chart := range charts {
 			if chart.Schema != nil && len(compile) < maxCached {
 				if entry := c.entry(chart.Schema); !wanted[entry] {

@@ -5,7 +5,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )

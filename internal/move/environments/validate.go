@@ -15,9 +15,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/schema"
-	"github.com/kubectl-apl/kubectl-apl/internal/render/helmdiff"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -101,9 +101,9 @@ func (c checker) environment(ctx context.Context, e *Environment, checked *[]fin
 			Next:    "add " + c.clusterOf(e) + "/" + e.Name + "/values.yaml there, or correct clusterName"})
 	}
 	var layers []*values.Document
-	var texts []helmdiff.File
+	var texts []helmtemplate.ValuesFile
 	for _, file := range files {
-		texts = append(texts, helmdiff.File{Name: file.name, Text: file.text})
+		texts = append(texts, helmtemplate.ValuesFile{Name: file.name, Text: file.text})
 		doc, more := c.rules.Text(app.ID{Namespace: e.App, Release: e.Name}, file.name, file.text)
 		if file.cached {
 			more = append(more, finding.Finding{Rule: ruleRender, Severity: finding.Warning, App: e.ID(),
@@ -120,7 +120,7 @@ func (c checker) environment(ctx context.Context, e *Environment, checked *[]fin
 	if at := e.place(); c.Helm == helmversion.Both {
 		loaded, _ := c.load(ctx, e, e.Resolved) // checkChart has reported a missing chart
 		place := finding.Finding{App: e.ID(), File: at.File, Line: at.Line}
-		found = append(found, helmdiff.Keys(place, loaded, texts, c.Detector)...)
+		found = append(found, helmtemplate.KeysThatDiffer(place, loaded, texts, c.Detector)...)
 	}
 	if e.Pending != nil {
 		for _, f := range c.checkChart(ctx, e, *e.Pending, layers) {

@@ -18,9 +18,9 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
 // recorder is a server that remembers the credentials that it gets.

@@ -1,6 +1,6 @@
 package source
 
-import "github.com/kubectl-apl/kubectl-apl/pkg/chart"
+import "github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 
 // Mode says whether one app's sources may come from the network. It is also a suffix for the keys of caches, because what
 // one app may take only from the chart cache, another may fetch.

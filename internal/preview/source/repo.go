@@ -20,8 +20,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
 // ErrUnavailable means that a repo, revision, chart or dependency is not here or not allowed. Any other error of a Side

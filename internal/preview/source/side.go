@@ -14,8 +14,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
 // Side is the base or the work tree.

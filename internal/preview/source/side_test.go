@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
 const otherURL = "https://git.example.invalid/team/charts.git"

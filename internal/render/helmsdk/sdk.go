@@ -1,5 +1,5 @@
 // Package helmsdk puts the libraries of Helm 3 and Helm 4 behind one interface. Charts have Helm 3's type throughout.
-// Errors come from Helm unchanged and can quote values, so pkg/chart filters them.
+// Errors come from Helm unchanged and can quote values, so internal/render/chart filters them.
 package helmsdk
 
 import (

@@ -6,8 +6,8 @@ import (
 	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/random"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
 // Kubernetes is the version to render for without a cluster. It can be older than the API types that are compiled in,

@@ -9,8 +9,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/schema"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/random"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
 // Input is a chart with the values and options of one release.

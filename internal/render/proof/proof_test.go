@@ -10,9 +10,9 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/proof"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
 // configMap returns a chart whose data.real shows a value and the release, and whose data.other is the given template.

@@ -12,10 +12,10 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
 // renderOf returns the render of a chart with one template.

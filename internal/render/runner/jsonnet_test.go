@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/worker"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/jsonnet"
 )
 
@@ -28,7 +27,7 @@ func program(t *testing.T, code string) *jsonnet.Program {
 
 // Without a worker, the time is still bounded.
 func TestBoundsInProcess(t *testing.T) {
-	late := newTools("", worker.Limits{Time: time.Nanosecond})
+	late := newTools("", Limits{Time: time.Nanosecond})
 	if _, err := late.Evaluate(t.Context(), program(t, "std.range(1, 1e5)")); !errors.Is(err, limit.ErrLimit) {
 		t.Errorf("out of time: got %v", err)
 	}

@@ -17,7 +17,6 @@ import (
 	"sigs.k8s.io/kustomize/kyaml/filesys"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/worker"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
 )
 
@@ -33,7 +32,7 @@ func (t *Tools) Build(ctx context.Context, snapshot kustomize.Snapshot, dir stri
 	b.IsAlone = t.pool != nil
 	a, err := t.built.get(ctx, b.digest(), func() (answer, error) { return t.run(ctx, job{Build: b}) })
 	switch {
-	case errors.Is(err, worker.ErrGaveUp):
+	case errors.Is(err, ErrGaveUp):
 		return nil, kustomize.ErrCrash
 	case err != nil:
 		return nil, err

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/worker"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/jsonnet"
 )
 
@@ -25,21 +24,21 @@ const (
 
 // Tools builds kustomizations and evaluates Jsonnet. It is safe for concurrent use.
 type Tools struct {
-	limits worker.Limits
-	pool   *worker.Pool[job, answer] // It is nil without an executable.
+	limits Limits
+	pool   *Pool[job, answer] // It is nil without an executable.
 	built  built
 }
 
 // New returns tools that start the executable when they need a worker. If it is "", they run in this process, with no
 // bound on memory, and a job that runs out of time goes on in the background. The caller must call Close.
 func New(executable string) *Tools {
-	return newTools(executable, worker.Limits{Time: maxTime, Memory: maxMemory})
+	return newTools(executable, Limits{Time: maxTime, Memory: maxMemory})
 }
 
-func newTools(executable string, limits worker.Limits) *Tools {
+func newTools(executable string, limits Limits) *Tools {
 	t := &Tools{limits: limits}
 	if executable != "" {
-		t.pool = worker.NewPool[job, answer]([]string{executable, WorkerArgument}, limits)
+		t.pool = NewPool[job, answer]([]string{executable, WorkerArgument}, limits)
 	}
 	return t
 }
@@ -52,7 +51,7 @@ func (t *Tools) Close() {
 }
 
 // Serve makes this process a worker, and returns its exit code. The caller must then exit.
-func Serve(in io.Reader, out io.Writer) int { return worker.Serve(in, out, do) }
+func Serve(in io.Reader, out io.Writer) int { return ServeJobs(in, out, do) }
 
 // job has one of its fields.
 type job struct {

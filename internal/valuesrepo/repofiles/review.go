@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 )
 
