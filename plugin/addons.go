@@ -10,9 +10,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 )
 
 // This file adds the add-ons to the apps of a values repo. They are the Applications that administrators keep there.
@@ -26,7 +25,7 @@ func (o *repoOptions) appsOfValuesRepo(ctx context.Context, tree *repotree.Tree,
 	}
 	namesOnlyPlatform := len(names) > 0 && len(group.Where(names, isOfPlatform)) == len(names)
 	namesFile := o.argo.file != ""
-	if !repofiles.HasAddOns(files.Files) || (namesOnlyPlatform && !namesFile) {
+	if !inventory.HasAddOns(files.Files) || (namesOnlyPlatform && !namesFile) {
 		return appedit.NewPlatformSource(files), nil
 	}
 	quiet := o.withoutWarnings() // The caller has read the same facts of the cluster.
@@ -51,7 +50,7 @@ func isNotOfPlatform(a *argocd.Application) bool {
 
 // refuseAddOnFlags returns an error if a values repo has no add-ons, and a flag is set that only an add-on would take.
 func (c *command) refuseAddOnFlags(files inventory.Repo) error {
-	if repofiles.HasAddOns(files.Files) {
+	if inventory.HasAddOns(files.Files) {
 		return nil
 	}
 	return c.refuseArgoFlags("file", "repo-map")

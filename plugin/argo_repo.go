@@ -15,7 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 )
 
 // argoFlags are the flags for an Argo CD repository that is no values repo.
@@ -130,7 +130,7 @@ func (o *repoOptions) completeApp(platform cobra.CompletionFunc) cobra.Completio
 			return o.completeArgoApps(ctx, args, word), cobra.ShellCompDirectiveNoFileComp
 		}
 		names, directive := platform(cmd, args, word)
-		if dir, err := findRepo(o.repo.dir); err == nil && hasAny(dir, repofiles.AddOnsDir+"/[^.]*") {
+		if dir, err := findRepo(o.repo.dir); err == nil && hasAny(dir, inventory.AddOnsDir+"/[^.]*") {
 			names = group.Once(append(names, o.completeArgoApps(ctx, args, word)...))
 		}
 		return names, directive

@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
@@ -77,11 +77,11 @@ func (c *completion) offer(cmd *cobra.Command, before []string, prefix, word str
 	known := firstApps(ctx, c.sources)
 	var named []app.ID
 	for _, name := range before {
-		named = append(named, appname.Matches(name, known)...)
+		named = append(named, inventory.AppsNamed(name, known)...)
 	}
 	var names []string
 	for _, id := range known {
-		name := appname.Completion(word, id, known)
+		name := inventory.CompleteName(word, id, known)
 		if name == "" || slices.Contains(named, id) || c.fullNames && name != id.String() {
 			continue
 		}

@@ -7,10 +7,9 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -64,7 +63,7 @@ func platformApps(all []*argocd.Application, conditions []func(*argocd.Applicati
 	for _, condition := range conditions {
 		all = slices.DeleteFunc(all, func(a *argocd.Application) bool { return !condition(a) })
 	}
-	return appname.Platform(all)
+	return inventory.PlatformApps(all)
 }
 
 // candidates returns the apps that are not migrated yet or, with --artifacts, the -artifacts releases.

@@ -8,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
@@ -56,11 +56,11 @@ func (o *editOptions) mayNameObject(ctx context.Context) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	if len(appname.Matches(o.kindWord, repo.Apps())) > 0 {
+	if len(inventory.AppsNamed(o.kindWord, repo.Apps())) > 0 {
 		return false, fmt.Errorf("%s is an app, which takes no second argument; add --path for one value, or write an object as KIND/NAME", o.kindWord)
 	}
 	name := workload.ParseName(o.name)
-	isApp := len(appname.Matches(o.name, repo.Apps())) > 0
+	isApp := len(inventory.AppsNamed(o.name, repo.Apps())) > 0
 	if o.kindWord != "" {
 		return !editsValue, nil
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
@@ -131,10 +131,10 @@ func accepted(value []string) (all bool, names []string) {
 // appIDs returns the apps that a flag or an argument names. It asks the sources only if a name needs the list of apps.
 func appIDs(ctx context.Context, what string, names []string, sources ...appSource) ([]app.ID, error) {
 	var known []app.ID
-	if slices.ContainsFunc(names, appname.NeedsList) {
+	if slices.ContainsFunc(names, inventory.NeedsList) {
 		known = firstApps(ctx, sources)
 	}
-	ids, err := appname.IDs(names, known)
+	ids, err := inventory.IDs(names, known)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", what, err)
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/applist"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
@@ -161,4 +161,4 @@ func (o *getOptions) read(ctx context.Context, names []string) (*applist.List, *
 	return list, overrides, ctx.Err()
 }
 
-func namesOneApp(names []string) bool { return len(names) == 1 && !appname.IsPattern(names[0]) }
+func namesOneApp(names []string) bool { return len(names) == 1 && !inventory.IsPattern(names[0]) }

@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
@@ -127,7 +127,7 @@ func (o *historyOptions) request(ctx context.Context, tree *repotree.Tree, clone
 	if err != nil {
 		return history.Request{}, err
 	}
-	if len(appname.Matches(name, repo.Apps())) == 0 {
+	if len(inventory.AppsNamed(name, repo.Apps())) == 0 {
 		// A rollback removes an app's files, so look for the app in earlier commits too.
 		former, err := clone.FormerApps(ctx)
 		if err != nil {
@@ -138,7 +138,7 @@ func (o *historyOptions) request(ctx context.Context, tree *repotree.Tree, clone
 		}
 	}
 	names := []string{name}
-	if len(appname.Matches(name, repo.Apps())) == 0 {
+	if len(inventory.AppsNamed(name, repo.Apps())) == 0 {
 		// The name does not match an app, so try it as a workload or a pod.
 		names, err = o.appsFor(ctx, tree, names)
 		if err != nil {

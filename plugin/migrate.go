@@ -18,7 +18,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/handover"
@@ -250,7 +250,7 @@ func (o *migrateOptions) chartsForValidate() string {
 // of the values repo, and falls back to the kubeconfig.
 func (o *migrateOptions) clusterName() string {
 	dir, _ := findRepo(o.repo.dir)                                   // the plan has read the repo
-	text, _ := os.ReadFile(filepath.Join(dir, appflags.ClusterFile)) // the file is optional
+	text, _ := os.ReadFile(filepath.Join(dir, settings.ClusterFile)) // the file is optional
 	file, _ := values.DecodeObject("", text)                         // kubectl apl validate reports a bad file
 	name := phrase.Join(" at ", kubefields.NestedString(file, "spec", "name"), kubefields.NestedString(file, "spec", "domainSuffix"))
 	readsCluster := len(o.filenames) == 0

@@ -12,8 +12,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/enabled"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/remove"
@@ -110,11 +110,11 @@ func (o *removeOptions) readRepo() (in remove.Input, err error) {
 	if err != nil {
 		return in, err
 	}
-	gates, err := enabled.Read(repo.ReadFile)
+	gates, err := settings.ReadEnabledFlags(repo.ReadFile)
 	if err != nil {
 		return in, err
 	}
-	committed, err := enabled.Read(repo.HeadFile)
+	committed, err := settings.ReadEnabledFlags(repo.HeadFile)
 	if err != nil {
 		return in, fmt.Errorf("read HEAD: %w", err)
 	}
@@ -161,7 +161,7 @@ func (o *removeOptions) fullName(ctx context.Context, name string, live []*argoc
 		return name, nil
 	}
 	inGit, _ := repoApps(&o.repo.dir)(ctx)
-	names, err := appname.ExpandLive([]string{name}, live, inGit...)
+	names, err := inventory.ExpandLiveNames([]string{name}, live, inGit...)
 	if err != nil {
 		return "", err
 	}

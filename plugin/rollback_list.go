@@ -13,7 +13,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -48,7 +48,7 @@ func (o *rollbackOptions) listBackups(apps []string) error {
 		if err != nil {
 			b.Error = err.Error()
 		}
-		if !slices.ContainsFunc(apps, func(name string) bool { return len(appname.Matches(name, ids)) == 0 }) {
+		if !slices.ContainsFunc(apps, func(name string) bool { return len(inventory.AppsNamed(name, ids)) == 0 }) {
 			list = append(list, b)
 		}
 	}

@@ -14,8 +14,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/drift"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 )
 
 const ociScheme = "oci://"

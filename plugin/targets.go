@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 )
 
 // objectArgs is like exactArgs, but the first argument can also be two words, a kind and a name, as in kubectl.
@@ -51,7 +51,7 @@ func (o *repoOptions) appsFor(ctx context.Context, tree *repotree.Tree, names []
 	if err != nil {
 		return nil, err
 	}
-	isUnknown := func(name string) bool { return len(appname.Fitting(name, files.Apps())) == 0 }
+	isUnknown := func(name string) bool { return len(inventory.AppsMatching(name, files.Apps())) == 0 }
 	if !slices.ContainsFunc(names, isUnknown) {
 		return names, nil
 	}

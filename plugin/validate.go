@@ -25,10 +25,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/move/environments"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
@@ -343,7 +342,7 @@ func (o *validateOptions) pathsOf(ctx context.Context, t *repotree.Tree, name st
 	}
 	ids, err := applist.Select(repo, apps, "")
 	if errors.Is(err, inventory.ErrNoApp) {
-		return nil, fmt.Errorf("%w%s", errPath, appname.Similar(name, repo.Apps()))
+		return nil, fmt.Errorf("%w%s", errPath, inventory.SimilarNames(name, repo.Apps()))
 	}
 	if err != nil {
 		return nil, err

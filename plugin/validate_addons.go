@@ -9,7 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -24,7 +24,7 @@ func (o *validateOptions) checkValuesRepo(ctx context.Context, in check.Input, t
 	if err := o.refuseAddOnFlags(files); err != nil {
 		return nil, err
 	}
-	if !repofiles.HasAddOns(files.Files) {
+	if !inventory.HasAddOns(files.Files) {
 		return o.checkPlatform(ctx, in, tree, names)
 	}
 	if o.skipRender {
@@ -63,7 +63,7 @@ func (o *validateOptions) splitNames(ctx context.Context, tree *repotree.Tree, n
 		listed, _ := finder.listApps(ctx, tree, []string{name}, "") // The check of the platform reports an unknown name.
 		for _, addOn := range listed.addOns {
 			ofAddOns = append(ofAddOns, addOn.App)
-			if repofiles.IsAddOnFile(addOn.File) {
+			if inventory.IsAddOnFile(addOn.File) {
 				ofPlatform = append(ofPlatform, filepath.Join(tree.Dir, addOn.File))
 			}
 		}
@@ -82,7 +82,7 @@ func (o *validateOptions) checkAddOns(ctx context.Context, in check.Input, tree 
 		return err
 	}
 	isNew := func(f finding.Finding) bool {
-		isSecretOfApplication := f.Rule == check.RuleSecret && repofiles.IsAddOnFile(f.File)
+		isSecretOfApplication := f.Rule == check.RuleSecret && inventory.IsAddOnFile(f.File)
 		hasFailed := slices.ContainsFunc(result.Findings, func(known finding.Finding) bool {
 			return known.Severity == finding.Error && known.File == f.File && known.Line == f.Line
 		})

@@ -8,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -87,7 +87,7 @@ func (r *round) movable(ctx context.Context) ([]string, error) {
 		}
 		names = append(names, id.String())
 	}
-	inGit, _ := repofiles.Apps(files)
+	inGit, _ := inventory.AppsWithValues(files)
 	if anyRolledBack && len(inGit) == 0 {
 		return nil, nil
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/artifactapps"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -73,7 +73,7 @@ func (p *objectPlanner) refuseMovedApps(sources []publish.Source) error {
 		if !artifactapps.Named(s.Release) {
 			continue
 		}
-		_, inGit, err := repofiles.ReadOrFollow(p.repo, layout.ApplicationFile(s.Release))
+		_, inGit, err := inventory.ReadOrFollow(p.repo, layout.ApplicationFile(s.Release))
 		if err != nil {
 			return err
 		}

@@ -14,7 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/submission"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/catalog"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/admission"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -110,7 +110,7 @@ func Collect(ctx context.Context, deps Deps, request CollectRequest) (result Col
 	return result, errCopies
 }
 
-func (r *run) submissionReviewer(request CollectRequest, in collect.Input) repofiles.Reviewer {
+func (r *run) submissionReviewer(request CollectRequest, in collect.Input) inventory.Reviewer {
 	review := &reviewer{run: r, helm: request.Helm, submitted: true, controller: request.Interrupt != nil, interrupt: request.Interrupt}
 	review.acceptedRisks = request.AcceptRisks
 	review.liveApp = func(ctx context.Context, id app.ID) *argocd.Application {

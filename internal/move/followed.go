@@ -11,9 +11,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -65,7 +65,7 @@ func (d Deps) guardFollowed(ctx context.Context, repo *gitrepo.Repo, plan *commi
 	guard := followGuard{repo: repo, helm: config.Helm, plan: plan}
 	guard.upstream = func(path string) ([]byte, bool, error) { return repo.FileAt(ctx, upstream, path) }
 	for _, file := range files {
-		if id, hasChoices := appflags.OverridesOf(file); hasChoices {
+		if id, hasChoices := settings.OverridesOf(file); hasChoices {
 			guard.check(ctx, id)
 		}
 	}

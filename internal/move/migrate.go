@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/release"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
@@ -136,7 +136,7 @@ func planMigration(ctx context.Context, deps Deps, request MigrateRequest) (*mig
 		withoutExceptions.Secrets = nil
 		m.input.Config = &withoutExceptions
 	}
-	accept, err := appname.IDs(request.Accept, appname.Platform(m.input.Applications))
+	accept, err := inventory.IDs(request.Accept, inventory.PlatformApps(m.input.Applications))
 	if err != nil {
 		return nil, nil, fmt.Errorf("--accept-introduced: %w", err)
 	}

@@ -5,9 +5,9 @@ import (
 	"errors"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
-	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 )
 
 // read gathers all inputs of the plan.

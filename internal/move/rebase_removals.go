@@ -15,11 +15,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
-	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
@@ -182,5 +181,5 @@ func computesSame(a, b []byte) bool {
 	if errFirst != nil || errSecond != nil {
 		return false
 	}
-	return inputsOfA == inputsOfB && values.Equal(omitted.Computed(first), omitted.Computed(second))
+	return inputsOfA == inputsOfB && values.Equal(valuefile.Computed(first), valuefile.Computed(second))
 }

@@ -17,9 +17,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/enabled"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/githost"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -27,7 +26,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
 	"github.com/kubectl-apl/kubectl-apl/pkg/reconcile"
-	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 )
 
 // ReconcileRequest is the input of Reconcile. Options.WorkTree is set from Write.
@@ -102,7 +100,7 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 		controller = &unattended{reviewer: review, history: request.History}
 		platform.Unattended = true
 	}
-	accept, err := appname.IDs(request.Accept, releaseIDs(in.Registry))
+	accept, err := inventory.IDs(request.Accept, releaseIDs(in.Registry))
 	if err != nil {
 		return result, fmt.Errorf("--accept-new: %w", err)
 	}
@@ -267,7 +265,7 @@ func (r *run) reconcileInput(ctx context.Context, request ReconcileRequest) (in 
 	}
 	in.apps = apps
 	in.findValuesRepo(apps, request)
-	in.gitHost = githost.Serving(apps, r.repo.ReadFile)
+	in.gitHost = inventory.RootGitHosts(apps, r.repo.ReadFile)
 	in.Live = map[app.ID]bool{}
 	names := map[string]bool{}
 	for _, a := range apps {
@@ -309,7 +307,7 @@ func (r *run) inputFromOperator(ctx context.Context, in *planInput) ([]*argocd.A
 	if r.write.NoCommit {
 		read = r.repo.ReadFile
 	}
-	gates, err := enabled.Read(read)
+	gates, err := settings.ReadEnabledFlags(read)
 	if err != nil {
 		in.findings = append(in.findings, valuesinput.Unreadable(err, "fix the file; until then, no app counts as disabled"))
 	} else {
@@ -325,7 +323,7 @@ func (r *run) inputFromOperator(ctx context.Context, in *planInput) ([]*argocd.A
 }
 
 // ignoredFlags warns of each disabled app whose Application stays in git, because the platform may install it anyway.
-func ignoredFlags(flags enabled.Flags, read func(path string) ([]byte, bool, error)) (warnings []finding.Finding) {
+func ignoredFlags(flags settings.EnabledFlags, read func(path string) ([]byte, bool, error)) (warnings []finding.Finding) {
 	for _, gate := range settings.Gates() {
 		warning, isIgnored := flags.IgnoredFlag(gate.ID)
 		if !isIgnored {

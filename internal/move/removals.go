@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -62,7 +62,7 @@ func (r *reviewer) removalsOf(ctx context.Context, id app.ID, commit string) (li
 	read := func(path string) ([]byte, bool, error) { return r.repo.FileAt(ctx, commit, path) }
 	files := r.readApp(id, read, nil)
 	merged := values.Merge(files.managed.Values, files.custom.Values)
-	if files.application == nil || values.Equal(merged, omitted.Computed(files.managed)) {
+	if files.application == nil || values.Equal(merged, valuefile.Computed(files.managed)) {
 		return livefields.Removals{}, nil
 	}
 	key := sha256.Sum256([]byte(phrase.JSON([]any{"removals", r.config.Helm, files.managed.Text(), files.custom.Text(), files.application.Object()["spec"]})))

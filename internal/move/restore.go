@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -30,7 +30,7 @@ func (r *run) reposInUse(ctx context.Context) (repos []argocd.ValuesRepo, err er
 	if err != nil {
 		return nil, err
 	}
-	ids, _ := repofiles.Apps(files)
+	ids, _ := inventory.AppsWithValues(files)
 	for _, id := range ids {
 		if file := pause.FileAt(ctx, r.repo, head.Commit, id); file != nil {
 			branch := liveapps.ValuesBranch(file)

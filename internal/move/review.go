@@ -88,7 +88,7 @@ func (a reviewed) with(b reviewed) reviewed {
 	return reviewed{brought: slices.Concat(a.brought, b.brought), others: slices.Concat(a.others, b.others)}
 }
 
-// Review implements repofiles.Reviewer.
+// Review implements inventory.Reviewer.
 func (r *reviewer) Review(ctx context.Context, id app.ID, changes []gitrepo.Change) ([]finding.Finding, error) {
 	c := r.readChange(ctx, id, changes)
 	if !r.submitted && c.after.application == nil { // The plan reports an Application file that cannot be read.

@@ -14,9 +14,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 )
 
@@ -60,7 +60,7 @@ func (r *reviewer) isCached(ctx context.Context, source chart.Source) bool {
 }
 
 // AppCharts returns the chart of an app before and after the changes. A chart that is not available is nil. AppCharts
-// implements repofiles.Reviewer.
+// implements inventory.Reviewer.
 func (r *reviewer) AppCharts(ctx context.Context, id app.ID, changes []gitrepo.Change) (before, after *chart.Chart) {
 	c := r.readChange(ctx, id, changes)
 	if c.after.application == nil {

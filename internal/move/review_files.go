@@ -3,8 +3,8 @@ package move
 import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -18,7 +18,7 @@ type appFiles struct {
 }
 
 func (r *run) workTreeFile(path string) ([]byte, bool, error) {
-	return repofiles.ReadOrFollow(r.repo, path)
+	return inventory.ReadOrFollow(r.repo, path)
 }
 
 // readApp returns an app's files, with changes applied.
@@ -49,5 +49,5 @@ func (f *appFiles) setApplication(application *argocd.Application) {
 }
 
 func (f appFiles) hasOverrides() bool {
-	return len(f.custom.Values)+len(omitted.In(f.managed.Text())) > 0
+	return len(f.custom.Values)+len(valuefile.Omitted(f.managed.Text())) > 0
 }

@@ -6,10 +6,10 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/excepted"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/scan"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 )
 
 // judgeLeaks returns an error for each value that a change brings into git, and that only a render shows to be a secret.
@@ -25,10 +25,10 @@ func (r *reviewer) judgeLeaks(ctx context.Context, c change, after cause.App) (r
 	if slices.Contains(r.acceptedSecrets, c.id) {
 		return reviewed{brought: found}, nil
 	}
-	guard := excepted.Guard{Config: r.config, History: r.repo}
-	changed, err := guard.CheckRendered(ctx, excepted.Update{App: c.id, File: files.Managed.Name}, inManaged)
+	guard := scan.Guard{Config: r.config, History: r.repo}
+	changed, err := guard.CheckRendered(ctx, scan.Update{App: c.id, File: files.Managed.Name}, inManaged)
 	for i := range changed {
-		changed[i].Next = excepted.Advice(c.id)
+		changed[i].Next = scan.AdviceForExcepted(c.id)
 	}
 	if len(changed) > 0 { // The notes that the values are accepted do not hold.
 		found = slices.DeleteFunc(found, func(f finding.Finding) bool { return f.Severity == finding.Info })

@@ -13,10 +13,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -105,12 +105,12 @@ func (r *reviewer) blameRemovals(ctx context.Context, c change, loaded *chart.Ch
 	failsSync := func(f finding.Finding) bool {
 		return f.Severity == finding.Warning && (f.Rule == ruleRender || f.Rule == cause.RuleChart)
 	}
-	removedKeys := omitted.In(c.after.managed.Text())
+	removedKeys := valuefile.Omitted(c.after.managed.Text())
 	if len(removedKeys) == 0 || !slices.ContainsFunc(found, failsSync) {
 		return
 	}
 	restored := c.after
-	restored.managed = &values.Document{Values: omitted.Computed(c.after.managed)} // with the removed keys
+	restored.managed = &values.Document{Values: valuefile.Computed(c.after.managed)} // with the removed keys
 	result, err := r.checker.Check(ctx, r.state(c, restored, loaded))
 	if err != nil || len(result.Refusals()) > 0 {
 		return
@@ -118,7 +118,7 @@ func (r *reviewer) blameRemovals(ctx context.Context, c change, loaded *chart.Ch
 	for i := range found {
 		if f := &found[i]; failsSync(*f) {
 			f.Severity = finding.Error
-			f.File = appflags.OverridesFile(c.id)
+			f.File = settings.OverridesFile(c.id)
 			f.Next = "the chart needs a key that is removed; kubectl apl get --overrides " + c.id.String() + " lists those, and --unset restores one"
 		}
 	}

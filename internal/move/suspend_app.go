@@ -16,7 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -138,14 +138,14 @@ func (d Deps) findApp(ctx context.Context, name string) (*cluster.Client, app.ID
 	if err != nil {
 		return nil, app.ID{}, nil, err
 	}
-	known := appname.Platform(apps)
-	id, found, err := appname.Find(name, known)
+	known := inventory.PlatformApps(apps)
+	id, found, err := inventory.FindApp(name, known)
 	if err != nil {
 		return nil, id, nil, err
 	}
 	live, hasApplication := argocd.Find(apps, id.Name())
 	if !found || !hasApplication {
-		return nil, id, nil, fmt.Errorf("the cluster has no platform app %s%s", name, appname.Hint(name, known))
+		return nil, id, nil, fmt.Errorf("the cluster has no platform app %s%s", name, inventory.NameHint(name, known))
 	}
 	return client, id, live, nil
 }

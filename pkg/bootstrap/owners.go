@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -20,7 +20,7 @@ func (p *Plan) twoOwners(f *folderApp, files []string) {
 		}
 		var both []string
 		for _, r := range other.Resources() {
-			for _, place := range repofiles.Places(r.ObjectRef) {
+			for _, place := range inventory.PossibleFiles(r.ObjectRef) {
 				if file := place.Path(); strings.HasPrefix(file, f.Path+"/") && slices.Contains(files, file) && p.hasGroup(file, r.Group) {
 					both = append(both, file)
 				}

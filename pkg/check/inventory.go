@@ -7,14 +7,14 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// inventory groups the repo's files by purpose. It omits the files of teams.
-type inventory struct {
+// repoContents groups the repo's files by purpose. It omits the files of teams.
+type repoContents struct {
 	// units are the apps that have at least one file, sorted.
 	units []*unit
 	// applications are the files in layout.ApplicationsDir, except those that contain only other objects.
@@ -57,7 +57,7 @@ func (u *unit) files() []string {
 	return list
 }
 
-func (u *unit) overridesFile() string { return appflags.OverridesFile(u.id) }
+func (u *unit) overridesFile() string { return settings.OverridesFile(u.id) }
 
 // valueFile returns the custom file if it exists, and otherwise the managed file.
 func (u *unit) valueFile() string {
@@ -101,7 +101,7 @@ func (r *run) readInventory(ctx context.Context) error {
 		place, _ := layout.Parse(file.Path)
 		_, object := place.(layout.Object)
 		v, value := place.(layout.Values)
-		overridden, isOverrides := appflags.OverridesOf(file.Path)
+		overridden, isOverrides := settings.OverridesOf(file.Path)
 		setting := strings.HasPrefix(file.Path, "env/settings/") || strings.HasPrefix(file.Path, layout.AppsDir+"/")
 		switch {
 		case !setting && !strings.HasPrefix(file.Path, layout.ValuesDir+"/") && !strings.HasPrefix(file.Path, layout.ManifestsDir+"/"):

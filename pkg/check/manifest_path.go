@@ -8,7 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/artifact"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -27,7 +27,7 @@ func (p *placer) place(m *manifest, again map[*object]bool) []finding.Finding {
 	if !slices.ContainsFunc(m.objects, func(o *object) bool {
 		id := o.ID
 		id.Namespace = o.home()
-		return o.platformApp || !repofiles.InPlatformFolder(m.path, id)
+		return o.platformApp || !inventory.InPlatformFolder(m.path, id)
 	}) {
 		return nil
 	}

@@ -3,10 +3,9 @@ package check
 import (
 	"context"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/enabled"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
-	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -55,12 +54,12 @@ func (r *run) checkIgnoredFlags() {
 	if r.in.Registry != nil { // A registry shows what this platform makes of the flag.
 		return
 	}
-	flags, err := enabled.Read(r.readSetting)
+	flags, err := settings.ReadEnabledFlags(r.readSetting)
 	if err != nil { // Other rules report bad files.
 		return
 	}
 	for _, u := range r.units {
-		if u.application == nil || !r.selected.touches(append(u.files(), layout.AppsFile, enabled.SettingsFile(u.id))...) {
+		if u.application == nil || !r.selected.touches(append(u.files(), layout.AppsFile, settings.SettingsFile(u.id))...) {
 			continue
 		}
 		if warning, isIgnored := flags.IgnoredFlag(u.id); isIgnored {

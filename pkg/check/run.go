@@ -13,8 +13,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/scan"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
 )
 
 // Result is the outcome of Run.
@@ -62,7 +62,7 @@ type run struct {
 	counts      gate.Counts
 	countsMutex sync.Mutex
 
-	inventory
+	repoContents
 	// searchedObjects records which objects were scanned for secrets, by "kind/namespace/name".
 	searchedObjects map[string]bool
 

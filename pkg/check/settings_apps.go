@@ -7,11 +7,10 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
-	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -19,7 +18,7 @@ import (
 func (r *run) checkAppsFile() []finding.Finding {
 	left := slices.DeleteFunc(slices.Clone(r.settings), func(file string) bool { return !strings.HasPrefix(file, layout.AppsDir+"/") })
 	selected := r.selected.touches(layout.AppsFile)
-	if !selected && !r.selected.touches(left...) && !r.selected.touches(appflags.ClusterFile) {
+	if !selected && !r.selected.touches(left...) && !r.selected.touches(settings.ClusterFile) {
 		return nil
 	}
 	text, err := r.in.Read(layout.AppsFile)
@@ -61,15 +60,15 @@ func (r *run) appsFindings(list []finding.Finding) []finding.Finding {
 
 // flagConflicts warns if a flag that enables an app has opposite values in apps.yaml and cluster.yaml.
 func (r *run) flagConflicts(apps *settings.Apps) (out []finding.Finding) {
-	if !r.has(appflags.ClusterFile) {
+	if !r.has(settings.ClusterFile) {
 		return nil
 	}
-	cluster, _ := r.settingsDocument(appflags.ClusterFile) // settingsFile reports this file's errors
+	cluster, _ := r.settingsDocument(settings.ClusterFile) // settingsFile reports this file's errors
 	for _, name := range apps.Names() {
 		for _, flag := range settings.Flags(name) {
 			at := slices.Concat(values.PathOf(name), flag)
 			value, _ := apps.Lookup(name, flag)
-			if conflict := appflags.FlagConflict(cluster, at, value); conflict != "" {
+			if conflict := settings.FlagConflict(cluster, at, value); conflict != "" {
 				file, line, column := apps.Position(name, flag)
 				out = append(out, finding.Finding{Rule: RuleApps, Severity: finding.Warning, File: file, Line: line, Column: column,
 					Path: "apps." + at.String(), Message: fmt.Sprintf("%v here, but %s", value, conflict),

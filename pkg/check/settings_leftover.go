@@ -3,9 +3,9 @@ package check
 import (
 	"fmt"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
-	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 )
 
 // maxLeftover bounds how many differences are counted.

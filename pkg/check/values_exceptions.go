@@ -6,10 +6,10 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/confignames"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/scan"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
-	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
-	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 )
 
 // checkExceptions warns about entries in .apl.yaml that name an unknown app, or match nothing in the value files and

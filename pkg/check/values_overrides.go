@@ -6,9 +6,9 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
+	apps "github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	apps "github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 

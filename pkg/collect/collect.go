@@ -12,8 +12,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/catalog"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/excepted"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/scan"
 	"github.com/kubectl-apl/kubectl-apl/pkg/admission"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -104,7 +104,7 @@ type Input struct {
 	Catalog     *catalog.Catalog
 	Repo        Repo
 	// Reviewer checks each submission against the app's chart. It is nil if the command has no charts.
-	Reviewer repofiles.Reviewer
+	Reviewer inventory.Reviewer
 	// Config is the repo's .apl.yaml.
 	Config *config.Config
 	// Accept lists the apps whose custom file may be replaced by a submission without a base digest. It has no effect on a
@@ -121,7 +121,7 @@ type Repo interface {
 	Head() (gitrepo.Head, error)
 	Check(ctx context.Context, changes []gitrepo.Change, keep bool) error
 	Delegates(ctx context.Context, changes []gitrepo.Change) ([]string, error)
-	excepted.History
+	scan.History
 }
 
 // Cluster reads and writes the ConfigMaps of submissions. *cluster.Client implements it.

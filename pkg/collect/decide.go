@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/submission"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/excepted"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/scan"
 	"github.com/kubectl-apl/kubectl-apl/pkg/admission"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -86,8 +86,8 @@ func (s *Submission) refuseUnreadable(err error) {
 // refuseChangedSecrets refuses a submission that has another value than git at a place that .apl.yaml excepts. The
 // webhook admits it, because it does not know the custom file.
 func (s *Submission) refuseChangedSecrets(ctx context.Context, in Input) error {
-	guard := excepted.Guard{Config: in.Config, Detector: in.Judge.Detector, Read: in.Repo.HeadFile, History: in.Repo}
-	result, err := guard.Check(ctx, excepted.Update{App: s.id, File: submission.Key, Text: []byte(s.text)})
+	guard := scan.Guard{Config: in.Config, Detector: in.Judge.Detector, Read: in.Repo.HeadFile, History: in.Repo}
+	result, err := guard.Check(ctx, scan.Update{App: s.id, File: submission.Key, Text: []byte(s.text)})
 	if err != nil && ctx.Err() == nil {
 		s.refuseUnreadable(err)
 		return nil

@@ -7,7 +7,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/submission"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/excepted"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/scan"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -22,7 +22,7 @@ func (s *Submission) Secrets() []finding.Finding { return secretErrors(s.Finding
 
 func secretErrors(findings []finding.Finding) (secrets []finding.Finding) {
 	for _, f := range findings {
-		aboutSecret := f.Rule == check.RuleSecret || f.Rule == excepted.Rule
+		aboutSecret := f.Rule == check.RuleSecret || f.Rule == scan.RuleExceptedChanged
 		if aboutSecret && f.Severity == finding.Error {
 			secrets = append(secrets, f)
 		}

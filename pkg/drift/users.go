@@ -10,10 +10,9 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -36,7 +35,7 @@ func Users(repo inventory.Repo, names []string, wanted []app.ID) ([]App, []findi
 	var unread []finding.Finding
 	open := slices.Clone(wanted)
 	for _, file := range repo.Files {
-		if !strings.HasPrefix(file, layout.ApplicationsDir+"/") || !repofiles.IsManifest(file) {
+		if !strings.HasPrefix(file, layout.ApplicationsDir+"/") || !inventory.IsManifest(file) {
 			continue
 		}
 		found, bad := readApplication(repo, file)
@@ -101,7 +100,7 @@ func valueFiles(repo inventory.Repo, id app.ID) (App, []finding.Finding) {
 		data, err := repo.Read(f.Path)
 		switch {
 		case errors.Is(err, fs.ErrNotExist):
-			if other := repofiles.RenamedValueFile(f.Path, repo.Files); other != "" {
+			if other := inventory.RenamedValueFile(f.Path, repo.Files); other != "" {
 				unread = append(unread, finding.Finding{Rule: "value-file-missing", Severity: finding.Error, App: id.String(), File: f.Path,
 					Message: "the file is missing, and " + other + " is not read", Next: "rename that file, or remove it"})
 			}

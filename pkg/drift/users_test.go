@@ -10,9 +10,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/drift"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 )
 
 const applications = "env/manifests/namespaces/argocd/applications/"

@@ -7,11 +7,11 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/scan"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
-	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
 )
 
 // New reads the selected objects and plans their export. An object that cannot be exported is marked Refused and does
@@ -87,14 +87,14 @@ func (p *planner) resolveAppNames(objects []object) error {
 			known = append(known, id)
 		}
 	}
-	names, err := appname.ExpandLive(p.wanted.Apps, applications)
+	names, err := inventory.ExpandLiveNames(p.wanted.Apps, applications)
 	if err != nil {
 		return err
 	}
 	p.wanted.Apps = names
 	for _, name := range p.wanted.Apps {
 		if !slices.ContainsFunc(objects, func(o object) bool { return o.app != nil && named(o, Selection{Apps: []string{name}}) }) {
-			return fmt.Errorf("app %q has no Application in namespace %s%s", name, p.in.ArgoCD, appname.Hint(name, known))
+			return fmt.Errorf("app %q has no Application in namespace %s%s", name, p.in.ArgoCD, inventory.NameHint(name, known))
 		}
 	}
 	return nil

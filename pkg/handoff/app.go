@@ -8,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
@@ -19,10 +19,10 @@ const sourceField = "spec.source"
 
 func oneApp(ctx context.Context, p *Plan, rest string) (Object, error) {
 	var known []app.ID
-	if appname.NeedsList(rest) {
+	if inventory.NeedsList(rest) {
 		known = liveapps.Known(ctx, p.in, p.options.Namespace)
 	}
-	ids, err := appname.IDs([]string{rest}, known)
+	ids, err := inventory.IDs([]string{rest}, known)
 	if err != nil {
 		return Object{}, fmt.Errorf("component %s: %w", p.Component, err)
 	}

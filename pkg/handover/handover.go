@@ -125,7 +125,7 @@ type Plan struct {
 
 	in      Input
 	options Options
-	files   *inventory
+	files   *filesInGit
 	tracked map[string][]argocd.ObjectRef // the objects that each Application tracks in the cluster
 }
 

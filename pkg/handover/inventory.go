@@ -11,12 +11,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/artifact"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// inventory indexes the manifests in HEAD of the values repo.
-type inventory struct {
+// filesInGit indexes the manifests in HEAD of the values repo.
+type filesInGit struct {
 	byRef map[argocd.ObjectRef][]file
 	// broken holds a folder's first invalid file, keyed by Application. Argo CD syncs nothing from such a folder.
 	broken map[string]string
@@ -34,8 +34,8 @@ type file struct {
 var errBehindUpstream = errors.New("the upstream has files missing from HEAD")
 
 // readInventory reads all manifests in HEAD and compares them with the upstream branch.
-func readInventory(ctx context.Context, repo Repo) (*inventory, error) {
-	v := &inventory{byRef: map[argocd.ObjectRef][]file{}, broken: map[string]string{}, unpushed: map[string]bool{}}
+func readInventory(ctx context.Context, repo Repo) (*filesInGit, error) {
+	v := &filesInGit{byRef: map[argocd.ObjectRef][]file{}, broken: map[string]string{}, unpushed: map[string]bool{}}
 	paths, err := repo.HeadFiles(ctx, layout.ManifestsDir)
 	if err != nil {
 		return nil, err
@@ -65,9 +65,9 @@ func readInventory(ctx context.Context, repo Repo) (*inventory, error) {
 	return v, nil
 }
 
-func (v *inventory) read(repo Repo, p string) error {
+func (v *filesInGit) read(repo Repo, p string) error {
 	adopter, namespace := argocd.FolderAppOf(p)
-	if adopter == "" || !repofiles.IsManifest(p) {
+	if adopter == "" || !inventory.IsManifest(p) {
 		return nil
 	}
 	data, found, err := repo.HeadFile(p)
@@ -100,11 +100,11 @@ func (v *inventory) read(repo Repo, p string) error {
 	return nil
 }
 
-func (v *inventory) add(ref argocd.ObjectRef, f file) {
+func (v *filesInGit) add(ref argocd.ObjectRef, f file) {
 	if !slices.Contains(v.byRef[ref], f) {
 		v.byRef[ref] = append(v.byRef[ref], f)
 	}
 }
 
 // refs returns all objects in the inventory, in no particular order.
-func (v *inventory) refs() []argocd.ObjectRef { return slices.Collect(maps.Keys(v.byRef)) }
+func (v *filesInGit) refs() []argocd.ObjectRef { return slices.Collect(maps.Keys(v.byRef)) }

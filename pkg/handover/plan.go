@@ -10,8 +10,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/confignames"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -117,7 +117,7 @@ func (p *Plan) selectApps() error {
 			known = append(known, r.ID)
 		}
 	}
-	names, err := appname.Expand(p.options.Apps, known)
+	names, err := inventory.ExpandNames(p.options.Apps, known)
 	if err != nil {
 		return err
 	}
@@ -147,7 +147,7 @@ func (p *Plan) selectApps() error {
 	}
 	for _, name := range names {
 		if !slices.ContainsFunc(known, func(id app.ID) bool { return liveapps.Named(id, name) }) {
-			return fmt.Errorf("%s: %w in the registry%s", name, ErrApp, appname.Hint(name, known))
+			return fmt.Errorf("%s: %w in the registry%s", name, ErrApp, inventory.NameHint(name, known))
 		}
 	}
 	slices.SortFunc(p.Apps, func(a, b App) int { return cmp.Or(app.Compare(a.id, b.id), cmp.Compare(a.Application, b.Application)) })

@@ -7,14 +7,14 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 func (p *Plan) subject() string {
 	applications := func(change FileChange) bool {
 		return slices.ContainsFunc(p.Apps, func(a App) bool {
-			return slices.ContainsFunc(a.Files, func(f File) bool { return f.Change == change && repofiles.IsApplication(f.Path) })
+			return slices.ContainsFunc(a.Files, func(f File) bool { return f.Change == change && inventory.IsApplication(f.Path) })
 		})
 	}
 	if others := p.Parts.subject(); len(others) > 0 {

@@ -8,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/artifactapps"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
@@ -19,7 +19,7 @@ func (p *planner) chooseArtifacts() error {
 	if p.in.Parts != nil {
 		return nil
 	}
-	recorded, err := repofiles.HasArtifactApps(p.in.Repo, p.in.Registry)
+	recorded, err := inventory.HasArtifactApps(p.in.Repo, p.in.Registry)
 	if err != nil {
 		return err
 	}

@@ -12,12 +12,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
-	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
@@ -186,7 +186,7 @@ func (d *decision) checkPreconditions() {
 // checkMigratedFiles warns about missing files of a migrated app, and lists the keys in its custom file.
 func (d *decision) checkMigratedFiles() error {
 	for _, path := range paths(d.id) {
-		data, ok, err := repofiles.ReadOrFollow(d.in.Repo, path)
+		data, ok, err := inventory.ReadOrFollow(d.in.Repo, path)
 		if err != nil {
 			return fmt.Errorf("read %s: %w", path, err)
 		}

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -22,7 +22,7 @@ func (p *planner) warnOfDefinitions(ctx context.Context, decisions []*decision) 
 	}
 	files, err := p.in.Repo.HeadFiles(ctx, ".")
 	for _, file := range files {
-		if !repofiles.IsManifest(file) || repofiles.IsApplication(file) || strings.HasPrefix(file, layout.ValuesDir+"/") {
+		if !inventory.IsManifest(file) || inventory.IsApplication(file) || strings.HasPrefix(file, layout.ValuesDir+"/") {
 			continue
 		}
 		text, _, _ := p.in.Repo.HeadFile(file) // skip unreadable files

@@ -13,9 +13,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
-	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )

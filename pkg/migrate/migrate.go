@@ -5,7 +5,7 @@ package migrate
 
 import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -194,7 +194,7 @@ func (p *Plan) Changes() []gitrepo.Change {
 	var valueFiles, applications []gitrepo.Change
 	for _, a := range p.Apps {
 		for _, c := range a.changes {
-			if repofiles.IsApplication(c.Path) {
+			if inventory.IsApplication(c.Path) {
 				applications = append(applications, c)
 			} else {
 				valueFiles = append(valueFiles, c)

@@ -14,14 +14,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/scan"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
-	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
 )
 
 // Managed reads the values that the platform computes for an app. Read also returns a name for their source, for use in
@@ -117,7 +117,7 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 		return nil, err
 	}
 	p.findConflicts()
-	if p.renamed, err = repofiles.RenamedApplications(in.Repo); err != nil {
+	if p.renamed, err = inventory.RenamedApplications(in.Repo); err != nil {
 		return nil, err
 	}
 	plan := &Plan{APIVersion: APIVersion, Kind: Kind, Helm: p.helm.Version(), RootApp: p.rootApp(), keepGoing: options.KeepGoing}

@@ -8,8 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/githost"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -18,7 +17,7 @@ import (
 // selectApps finds the Applications that the user named, and returns an error for a name without a match. If a platform
 // Application shares its name with an Application in another namespace, only the platform's is selected.
 func (p *planner) selectApps() error {
-	names, err := appname.ExpandLive(p.options.Apps, p.in.Applications)
+	names, err := inventory.ExpandLiveNames(p.options.Apps, p.in.Applications)
 	if err != nil {
 		return err
 	}
@@ -38,7 +37,7 @@ func (p *planner) selectApps() error {
 		}
 		if len(found) == 0 {
 			return fmt.Errorf("app %q not found in %d Applications%s",
-				want, len(p.in.Applications), appname.Hint(want, appname.Platform(p.in.Applications)))
+				want, len(p.in.Applications), inventory.NameHint(want, inventory.PlatformApps(p.in.Applications)))
 		}
 		if len(platform) > 0 {
 			found = platform
@@ -52,7 +51,7 @@ func (p *planner) selectApps() error {
 
 // suggest returns a "did you mean" hint for an unknown app name.
 func (p *planner) suggest(want string) string {
-	return phrase.SuggestApp(want, appname.OfApplications(p.in.Applications))
+	return phrase.SuggestApp(want, inventory.OfApplications(p.in.Applications))
 }
 
 // findConflicts finds apps that several Applications deploy, and apps that would share an Application file.
@@ -149,7 +148,7 @@ func (d *decision) warnOfGitHost() {
 	if d.hasMoved(d.source, d.id) {
 		next = "take it back: kubectl apl rollback " + d.id.String() + " --push"
 	}
-	d.add(finding.Finding{Rule: githost.Rule, Severity: finding.Warning, Next: next,
+	d.add(finding.Finding{Rule: inventory.RuleGitHost, Severity: finding.Warning, Next: next,
 		Message: "the app serves the values repo: once moved, Argo CD cannot restore it while git is down"})
 }
 
@@ -158,7 +157,7 @@ func (p *planner) withoutApplication() []finding.Finding {
 	if len(p.options.Apps) > 0 {
 		return nil
 	}
-	have := appname.OfApplications(p.in.Applications)
+	have := inventory.OfApplications(p.in.Applications)
 	var out []finding.Finding
 	for r := range p.in.Registry.All() {
 		if r.Present() && !slices.Contains(have, r.ID) && !app.IsTeam(r.ID.Namespace) {

@@ -6,10 +6,10 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/githost"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
-	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 )
 
 // findValuesRepo determines the URL and revision at which Argo CD reads the values repo. It returns an error if they
@@ -37,7 +37,7 @@ func (p *planner) findValuesRepo(plan *Plan) error {
 	plan.ValuesRepo = ValuesRepo{URL: choice.URL, Revision: choice.Revision, Source: choice.Source}
 	plan.Findings = append(plan.Findings, choice.Findings...)
 	p.form = argocd.Form{ValuesRepoURL: choice.URL, ValuesRevision: choice.Revision}
-	p.gitHost = githost.Apps(choice.URL, p.in.Applications, p.in.Repo.ReadFile)
+	p.gitHost = inventory.GitHosts(choice.URL, p.in.Applications, p.in.Repo.ReadFile)
 	return nil
 }
 

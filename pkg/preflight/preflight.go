@@ -13,7 +13,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -135,7 +135,7 @@ func label(a *argocd.Application) string {
 
 // files returns the paths of the Application files and value files that the plan writes.
 func (c *checker) files() (applications, values []string) {
-	for _, id := range appname.OfApplications(c.Moving) {
+	for _, id := range inventory.OfApplications(c.Moving) {
 		applications = append(applications, layout.ApplicationFile(id))
 		values = append(values, layout.ManagedFile(id), layout.CustomFile(id))
 	}

@@ -9,7 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/artifact"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -29,7 +29,7 @@ func (p *planner) findDuplicates(ctx context.Context) error {
 	}
 	for _, file := range paths {
 		namespace := namespaceOf(file)
-		if p.taken[file] || p.gone[file] || !folders[folderOf(namespace)] || !strings.HasPrefix(file, folderOf(namespace)+"/") || !repofiles.IsManifest(file) {
+		if p.taken[file] || p.gone[file] || !folders[folderOf(namespace)] || !strings.HasPrefix(file, folderOf(namespace)+"/") || !inventory.IsManifest(file) {
 			continue
 		}
 		if err := ctx.Err(); err != nil {
@@ -62,7 +62,7 @@ func (p *planner) reportDuplicates(file, namespace string, objects []artifact.Ob
 			continue
 		}
 		r, severity := p.releases[w.From], finding.Warning
-		if repofiles.InPlatformFolder(file, o.ID) { // the platform's file takes precedence over the planned one
+		if inventory.InPlatformFolder(file, o.ID) { // the platform's file takes precedence over the planned one
 			severity = finding.Error
 		}
 		r.addFinding(severity, ruleDuplicate, file, o.Place(),

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/artifact"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -23,7 +23,7 @@ func (p *planner) choosePath(i *artifact.Item, at layout.Object, file *repoFile)
 	if len(places) == 1 || file.contains(id) {
 		return at, file, "", nil
 	}
-	if own, ok := repofiles.PlatformFile(id); ok {
+	if own, ok := inventory.PlatformFile(id); ok {
 		if kept, err := p.readFile(own, i.Object.Text); err != nil || kept.contains(id) {
 			return own, kept, "", err
 		}

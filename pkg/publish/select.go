@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/release"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -21,7 +21,7 @@ func Select(registry *release.Registry, names []string) (selected []release.Rele
 			known = append(known, r.ID)
 		}
 	}
-	ids, err := appname.IDs(names, known)
+	ids, err := inventory.IDs(names, known)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -30,7 +30,7 @@ func Select(registry *release.Registry, names []string) (selected []release.Rele
 		r, ok := registry.Get(id)
 		switch {
 		case !ok:
-			return nil, nil, fmt.Errorf("release %s is not in the registry%s", id, appname.Hint(id.String(), known))
+			return nil, nil, fmt.Errorf("release %s is not in the registry%s", id, inventory.NameHint(id.String(), known))
 		case !r.Artifacts():
 			return nil, nil, fmt.Errorf("release %s is not an -artifacts release; use kubectl apl migrate %[1]s", id)
 		case app.IsTeam(id.Namespace):

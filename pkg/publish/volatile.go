@@ -10,8 +10,8 @@ import (
 	"regexp"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/artifact"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
-	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
@@ -59,7 +59,7 @@ func (p *planner) keepRendered(i *artifact.Item) {
 		return fmt.Appendf(nil, "# Rendered again only when its inputs change: %s\n%s", digest, body)
 	}
 	i.Object.Text = stamped(i.Object.Text)
-	for _, at := range repofiles.Places(i.Object.ID) {
+	for _, at := range inventory.PossibleFiles(i.Object.ID) {
 		text, _, _ := p.in.Repo.ReadFile(at.Path()) // planner.compare reports read errors
 		text = yamltext.LF(text)
 		if _, body, _ := bytes.Cut(text, []byte("\n")); bytes.Equal(text, stamped(body)) {

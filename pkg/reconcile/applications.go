@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -33,7 +33,7 @@ func (p *planner) readApplications() error {
 	}
 	p.files = map[app.ID]*applicationFile{}
 	for _, path := range paths {
-		if !repofiles.IsApplication(path) {
+		if !inventory.IsApplication(path) {
 			continue
 		}
 		text, found, err := p.in.Repo.ReadFile(path)

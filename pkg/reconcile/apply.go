@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/excepted"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/scan"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -62,7 +62,7 @@ func (p *Plan) Message() string {
 // writeAccepted lists the places at which a person has accepted another secret.
 func writeAccepted(b *strings.Builder, findings []finding.Finding) {
 	for _, f := range findings {
-		if f.Rule == excepted.Rule {
+		if f.Rule == scan.RuleExceptedChanged {
 			b.WriteString("  accepts another value in plaintext at " + f.Path + "\n")
 		}
 	}
@@ -83,7 +83,7 @@ func (p *Plan) changedInputs() []string {
 		for _, input := range a.inputs {
 			all[input] = true
 		}
-		managed := slices.ContainsFunc(a.Files, func(f File) bool { return f.Change == UpdateFile && !repofiles.IsApplication(f.Path) })
+		managed := slices.ContainsFunc(a.Files, func(f File) bool { return f.Change == UpdateFile && !inventory.IsApplication(f.Path) })
 		unknown = unknown || managed && len(a.inputs) == 0
 	}
 	if unknown && p.ManagedFrom == applied.Origin(nil) {

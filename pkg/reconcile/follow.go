@@ -8,7 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -69,7 +69,7 @@ func (d *decision) followOverrides(ctx context.Context) error {
 
 // read reports false if there is nothing to follow or report.
 func (f *follower) read() (ok bool, err error) {
-	f.choicesText, _, err = f.readCommitted(appflags.OverridesFile(f.id))
+	f.choicesText, _, err = f.readCommitted(settings.OverridesFile(f.id))
 	if err != nil {
 		return false, err
 	}
@@ -177,7 +177,7 @@ func (f *follower) planChoices(choices overridestate.Choices) error {
 	for _, found := range f.app.Secrets(f.detector) {
 		f.add(found)
 	}
-	return f.replace(appflags.OverridesFile(f.id), f.choicesText, text)
+	return f.replace(settings.OverridesFile(f.id), f.choicesText, text)
 }
 
 // replace plans a new text for a file, or its deletion if that is nil. It blocks the app if the work tree has a third text.

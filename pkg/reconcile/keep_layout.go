@@ -8,8 +8,8 @@ import (
 	"github.com/aymanbagabas/go-udiff"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
@@ -24,7 +24,7 @@ const maxLayoutWork = 16 << 20
 //
 // It returns computed itself if that has the layout already, or if body cannot be edited to mean exactly the same.
 func inLayoutOf(body []byte, computed *values.Document) *values.Document {
-	old, err := values.Parse(computed.Name, []byte(omitted.Strip(string(yamltext.LF(body)))))
+	old, err := values.Parse(computed.Name, []byte(valuefile.StripOmitted(string(yamltext.LF(body)))))
 	if err != nil {
 		return computed
 	}
@@ -46,7 +46,7 @@ func inLayoutOf(body []byte, computed *values.Document) *values.Document {
 	if hasLines(text, unchangedLines(string(pruned), string(revised))) {
 		return computed
 	}
-	revised = append([]byte(omitted.Text(omitted.In(text))), revised...)
+	revised = append([]byte(valuefile.OmittedComments(valuefile.Omitted(text))), revised...)
 	doc, err := values.Parse(computed.Name, revised)
 	if err != nil || !valuesinput.SameMeaning(revised, []byte(text)) {
 		return computed

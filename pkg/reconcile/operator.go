@@ -9,7 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/release"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -49,7 +49,7 @@ func (p *planner) readDormant() error {
 	if err != nil {
 		return err
 	}
-	_, ids := repofiles.Apps(files)
+	_, ids := inventory.AppsWithValues(files)
 	p.dormant = slices.DeleteFunc(ids, func(id app.ID) bool {
 		_, isApplied := p.applied.Get(id)
 		return isApplied || p.files[id] != nil

@@ -18,14 +18,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/confignames"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/excepted"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/scan"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
-	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
-	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -49,7 +48,7 @@ type Managed interface {
 // Files reads the values repo.
 type Files interface {
 	publish.Files
-	excepted.History
+	scan.History
 	// FileLog returns the history of the files. It may be nil.
 	FileLog() *filelog.Log
 }
@@ -69,7 +68,7 @@ type Input struct {
 	Repo   Files
 	Config *config.Config
 	// Reviewer checks each changed app against its chart. It is nil if the command has no charts.
-	Reviewer repofiles.Reviewer
+	Reviewer inventory.Reviewer
 	// Artifacts is the plan for the objects of -artifacts releases. If it is nil, their files do not change.
 	Artifacts *publish.Plan
 	// Unseen lists the -artifacts releases that have objects in git but could not be rendered.
@@ -119,13 +118,13 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	if err := p.readApplications(); err != nil {
 		return nil, err
 	}
-	if p.renamed, err = repofiles.RenamedApplications(in.Repo); err != nil {
+	if p.renamed, err = inventory.RenamedApplications(in.Repo); err != nil {
 		return nil, err
 	}
 	if err := p.readRepos(); err != nil {
 		return nil, err
 	}
-	p.withArtifacts, err = repofiles.HasArtifactApps(in.Repo, in.Registry)
+	p.withArtifacts, err = inventory.HasArtifactApps(in.Repo, in.Registry)
 	if err != nil {
 		return nil, err
 	}

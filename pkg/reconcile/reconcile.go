@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
@@ -131,9 +131,9 @@ func (p *Plan) Changes() []gitrepo.Change {
 	for i := range p.Apps {
 		for _, c := range p.Apps[i].changes {
 			switch {
-			case c.Delete && repofiles.IsApplication(c.Path):
+			case c.Delete && inventory.IsApplication(c.Path):
 				removed = append(removed, c)
-			case repofiles.IsApplication(c.Path):
+			case inventory.IsApplication(c.Path):
 				applications = append(applications, c)
 			default:
 				values = append(values, c)

@@ -6,8 +6,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -16,7 +16,7 @@ import (
 // withoutRemoved returns the computed values without the keys that the app's committed overrides file lists as removed.
 // These are the values for the managed file.
 func (d *decision) withoutRemoved(computed *values.Document) (*values.Document, error) {
-	text, _, err := d.readCommitted(appflags.OverridesFile(d.id))
+	text, _, err := d.readCommitted(settings.OverridesFile(d.id))
 	if err != nil {
 		return nil, err
 	}

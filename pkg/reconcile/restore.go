@@ -6,7 +6,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/enabled"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -35,7 +35,7 @@ func (d *decision) wasDisabled(ctx context.Context) (bool, error) {
 	if commit == "" {
 		return false, nil
 	}
-	gates, err := enabled.Read(func(path string) ([]byte, bool, error) { return d.in.Repo.FileAt(ctx, commit, path) })
+	gates, err := settings.ReadEnabledFlags(func(path string) ([]byte, bool, error) { return d.in.Repo.FileAt(ctx, commit, path) })
 	if err != nil {
 		return false, ctx.Err() // invalid settings disable nothing
 	}

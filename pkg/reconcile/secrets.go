@@ -6,12 +6,11 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/excepted"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/scan"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
-	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -27,8 +26,8 @@ func (p *planner) checkAcceptSecrets() error {
 
 // checkExcepted compares the secrets at the excepted places of an update with those in git. A finding for another
 // value is an error, unless the options accept it.
-func (p *planner) checkExcepted(ctx context.Context, update excepted.Update) (excepted.Result, error) {
-	guard := excepted.Guard{Config: p.in.Config, Detector: p.detector, Read: p.readCommitted, History: p.in.Repo}
+func (p *planner) checkExcepted(ctx context.Context, update scan.Update) (scan.GuardResult, error) {
+	guard := scan.Guard{Config: p.in.Config, Detector: p.detector, Read: p.readCommitted, History: p.in.Repo}
 	result, err := guard.Check(ctx, update)
 	for i := range result.Changed {
 		f := &result.Changed[i]
@@ -37,7 +36,7 @@ func (p *planner) checkExcepted(ctx context.Context, update excepted.Update) (ex
 			f.Message = "another value is accepted by --accept-secrets, and committed as is"
 			continue
 		}
-		f.Next = excepted.Advice(update.App)
+		f.Next = scan.AdviceForExcepted(update.App)
 	}
 	return result, err
 }
@@ -58,7 +57,7 @@ func (p *planner) readCommitted(path string) (data []byte, found bool, err error
 
 // guardManaged checks new managed values for secrets. It returns their file, with the moves of accepted values.
 func (d *decision) guardManaged(ctx context.Context, doc *values.Document, file []byte, above int) ([]byte, error) {
-	result, err := d.checkExcepted(ctx, excepted.Update{App: d.id, File: layout.ManagedFile(d.id), Text: []byte(doc.Text())})
+	result, err := d.checkExcepted(ctx, scan.Update{App: d.id, File: layout.ManagedFile(d.id), Text: []byte(doc.Text())})
 	if err != nil {
 		return nil, err
 	}
@@ -72,7 +71,7 @@ func (d *decision) guardManaged(ctx context.Context, doc *values.Document, file 
 // again only if the header has moves, which the scan must see.
 func (d *decision) scanManaged(doc *values.Document, file []byte, above int) {
 	path := layout.ManagedFile(d.id)
-	if excepted.ReadMoves(string(file)) != nil {
+	if scan.ReadMoves(string(file)) != nil {
 		d.scanUncommitted(path, file)
 		return
 	}
@@ -84,10 +83,10 @@ func (d *decision) scanManaged(doc *values.Document, file []byte, above int) {
 // guardApplication blocks the app if its planned Application file has another value at an excepted place.
 func (d *decision) guardApplication(ctx context.Context) error {
 	for _, c := range d.changes {
-		if c.Delete || !repofiles.IsApplication(c.Path) {
+		if c.Delete || !inventory.IsApplication(c.Path) {
 			continue
 		}
-		result, err := d.checkExcepted(ctx, excepted.Update{App: d.id, File: c.Path, Text: c.Data})
+		result, err := d.checkExcepted(ctx, scan.Update{App: d.id, File: c.Path, Text: c.Data})
 		if err != nil {
 			return err
 		}
@@ -125,7 +124,7 @@ func (p *planner) guardArtifacts(ctx context.Context) error {
 			if len(planned[o.File]) == 0 {
 				continue
 			}
-			result, err := p.checkExcepted(ctx, excepted.Update{App: id, File: o.File, Text: planned[o.File], Object: o.Object})
+			result, err := p.checkExcepted(ctx, scan.Update{App: id, File: o.File, Text: planned[o.File], Object: o.Object})
 			if err != nil {
 				return err
 			}

@@ -4,8 +4,8 @@ import (
 	"errors"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -39,7 +39,7 @@ func (d *decision) blockIfUnreadable(err error) error {
 
 // readOrFollow reads a file that the plan will not change, and that may therefore be a committed link.
 func (p *planner) readOrFollow(path string) (data []byte, found bool, err error) {
-	data, found, err = repofiles.ReadOrFollow(p.in.Repo, path)
+	data, found, err = inventory.ReadOrFollow(p.in.Repo, path)
 	if err != nil {
 		return nil, false, &readError{path, err}
 	}

@@ -6,12 +6,11 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
-	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
@@ -59,7 +58,7 @@ func (d *decision) planCustom() error {
 // only stops the sync, whereas an empty file would make Argo CD sync the app without its overrides.
 func (d *decision) newCustom(file string) error {
 	siblings, err := d.in.Repo.List(path.Dir(file))
-	if other := repofiles.RenamedValueFile(file, siblings); other != "" {
+	if other := inventory.RenamedValueFile(file, siblings); other != "" {
 		d.block("value-file-missing", file+" is missing, and "+other+" may hold its overrides", "rename that file, or remove it")
 		return nil
 	}
@@ -85,7 +84,7 @@ func (d *decision) planManaged(ctx context.Context, computed *values.Document, i
 	}
 	text := []byte(doc.Text())
 	_, above := valuefile.Managed(text, inputs)
-	omitsTheSame := omitted.Text(omitted.In(string(body))) == omitted.Text(omitted.In(doc.Text()))
+	omitsTheSame := valuefile.OmittedComments(valuefile.Omitted(string(body))) == valuefile.OmittedComments(valuefile.Omitted(doc.Text()))
 	if intact && (yamltext.SameText(body, text) || omitsTheSame && valuesinput.SameMeaning(body, text)) {
 		d.scanManaged(doc, existing, above)
 		return d.planUncommittedValues(path, existing)

@@ -13,8 +13,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -142,7 +142,7 @@ func (p *Plan) changedKeys(ctx context.Context, a *App) (keyChanges, error) {
 			return keyChanges{}, err
 		}
 		files = append(files, file.Values)
-		removed = append(removed, omitted.Keys(file.Text())...)
+		removed = append(removed, valuefile.OmittedKeys(file.Text())...)
 	}
 	reader := live.Reader{Application: a.target.app, ID: a.id, Add: func(finding.Finding) {},
 		File: func(context.Context, argocd.ValueFile) ([]byte, string, error) { return nil, "", errors.ErrUnsupported }}

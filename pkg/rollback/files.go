@@ -8,7 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -16,7 +16,7 @@ import (
 
 // paths returns the app's files, in the order in which to remove them.
 func (a *App) paths() []string {
-	return []string{layout.ApplicationFile(a.id), layout.ManagedFile(a.id), layout.CustomFile(a.id), appflags.OverridesFile(a.id)}
+	return []string{layout.ApplicationFile(a.id), layout.ManagedFile(a.id), layout.CustomFile(a.id), settings.OverridesFile(a.id)}
 }
 
 func (a *App) valueFiles() []string {

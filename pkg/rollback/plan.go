@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/artifactapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -115,7 +115,7 @@ func (p *Plan) selectApps(ctx context.Context) error {
 	}
 	for _, name := range p.options.Apps {
 		if !slices.ContainsFunc(known, func(id app.ID) bool { return liveapps.Named(id, name) }) {
-			return fmt.Errorf("%s: %w%s", name, notFound, appname.Hint(name, known))
+			return fmt.Errorf("%s: %w%s", name, notFound, inventory.NameHint(name, known))
 		}
 	}
 	if len(p.Apps) == 0 && !p.withoutBackup() {
@@ -135,12 +135,12 @@ func (p *Plan) expandNames(entries []backup.Entry, disabled []app.ID) (known []a
 	for _, e := range entries {
 		applications = append(applications, e.Application)
 	}
-	known = append(appname.Platform(applications), disabled...)
-	p.options.Apps, err = appname.Expand(p.options.Apps, known)
+	known = append(inventory.PlatformApps(applications), disabled...)
+	p.options.Apps, err = inventory.ExpandNames(p.options.Apps, known)
 	if err != nil {
 		return nil, err
 	}
-	p.options.Downgrade, err = appname.Expand(p.options.Downgrade, known)
+	p.options.Downgrade, err = inventory.ExpandNames(p.options.Downgrade, known)
 	return known, err
 }
 

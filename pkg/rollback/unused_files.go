@@ -10,8 +10,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -33,7 +33,7 @@ func (p *Plan) disabledApps(ctx context.Context) ([]app.ID, error) {
 	if err != nil {
 		return nil, fmt.Errorf("list the value files in HEAD: %w", err)
 	}
-	_, ids := repofiles.Apps(files)
+	_, ids := inventory.AppsWithValues(files)
 	isLive := func(id app.ID) bool {
 		return slices.ContainsFunc(p.in.Live, func(live *argocd.Application) bool {
 			liveID, _ := live.ID() // an Application without an ID can still match by its name
@@ -53,7 +53,7 @@ func (p *Plan) nameDeletedKeys(a *App) error {
 	if err != nil {
 		return fmt.Errorf("read %s in HEAD: %w", path, err)
 	}
-	a.warnOfRemovedKeys(phrase.Strings(omitted.Keys(string(text))))
+	a.warnOfRemovedKeys(phrase.Strings(valuefile.OmittedKeys(string(text))))
 	return nil
 }
 

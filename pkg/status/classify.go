@@ -7,7 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/githost"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -168,7 +168,7 @@ func (r *reporter) needsAction(f finding.Finding, anyMoved bool) bool {
 			return hasStalled && anyMoved
 		}
 		return hasStalled || cannotCompare
-	case githost.Rule: // Someone may have chosen that risk.
+	case inventory.RuleGitHost: // Someone may have chosen that risk.
 		return false
 	}
 	return r.wanted == nil && f.Severity != finding.Info

@@ -3,7 +3,7 @@ package status_test
 import (
 	"io/fs"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 )
 
 const (

@@ -3,7 +3,7 @@ package status
 import (
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/githost"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -11,11 +11,11 @@ const gitHostRisk = "serves the values repo, so Argo CD cannot restore it while 
 
 // findGitHost finds the apps that serve the values repo, and warns of those that have moved.
 func (r *reporter) findGitHost() {
-	var read githost.ReadFile
+	var read inventory.ReadFile
 	if r.in.Repo != nil {
 		read = r.readFile
 	}
-	r.gitHost = githost.Serving(r.in.Applications, read)
+	r.gitHost = inventory.RootGitHosts(r.in.Applications, read)
 	var moved []string
 	for _, id := range r.gitHost {
 		if live := r.live[id]; live != nil {
@@ -25,7 +25,7 @@ func (r *reporter) findGitHost() {
 		}
 	}
 	if len(moved) > 0 {
-		r.platform = append(r.platform, finding.Finding{Rule: githost.Rule, Severity: finding.Warning,
+		r.platform = append(r.platform, finding.Finding{Rule: inventory.RuleGitHost, Severity: finding.Warning,
 			Message: strings.Join(moved, ", ") + ": " + gitHostRisk, Next: r.rollbackCommand(moved...)})
 	}
 }

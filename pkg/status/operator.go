@@ -14,10 +14,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/enabled"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -102,7 +102,7 @@ func (r *reporter) readGates() {
 	if r.in.Repo == nil {
 		return
 	}
-	gates, err := enabled.Read(r.readFile)
+	gates, err := settings.ReadEnabledFlags(r.readFile)
 	if err != nil {
 		r.platform = append(r.platform, finding.Finding{Rule: "settings-parse", Severity: finding.Info,
 			Message: "disabled apps not checked: " + r.masked(err.Error()), Next: "kubectl apl validate" + r.in.RepoFlags})

@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -212,7 +212,7 @@ func platformID(a *argocd.Application) (app.ID, bool) {
 // resolveNames fills r.wanted with the apps that Input.Names selects.
 func (r *reporter) resolveNames(ids map[app.ID]bool) error {
 	known := slices.Collect(maps.Keys(ids))
-	names, err := appname.Expand(r.in.Names, known)
+	names, err := inventory.ExpandNames(r.in.Names, known)
 	if err != nil {
 		return err
 	}
@@ -227,7 +227,7 @@ func (r *reporter) resolveNames(ids map[app.ID]bool) error {
 			}
 		}
 		if !found {
-			return fmt.Errorf("%w: %s%s", ErrNoApp, name, appname.Hint(name, known))
+			return fmt.Errorf("%w: %s%s", ErrNoApp, name, inventory.NameHint(name, known))
 		}
 	}
 	return nil

@@ -19,9 +19,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -106,7 +105,7 @@ func (r *Repo) readManifests() {
 	r.projects = map[string]argoproject.Project{}
 	r.levels = map[string]podsecurity.Level{}
 	for _, file := range r.Files.Files {
-		if !strings.HasPrefix(file, layout.ManifestsDir+"/") || !repofiles.IsManifest(file) {
+		if !strings.HasPrefix(file, layout.ManifestsDir+"/") || !inventory.IsManifest(file) {
 			continue
 		}
 		text, err := r.Files.Read(file)

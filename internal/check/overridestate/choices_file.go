@@ -15,7 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/schema"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
@@ -40,9 +40,9 @@ func Schema() []byte { return slices.Clone(schemaText) }
 
 // Read parses an app's overrides.yaml, which may be missing.
 func Read(id app.ID, read func(file string) ([]byte, error)) (Choices, error) {
-	text, err := read(appflags.OverridesFile(id))
+	text, err := read(settings.OverridesFile(id))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return Choices{}, &values.Error{Name: appflags.OverridesFile(id), Message: "cannot read the file: " + err.Error()}
+		return Choices{}, &values.Error{Name: settings.OverridesFile(id), Message: "cannot read the file: " + err.Error()}
 	}
 	return Parse(id, text)
 }
@@ -52,7 +52,7 @@ func Parse(id app.ID, text []byte) (Choices, error) {
 	if len(text) == 0 {
 		return Choices{}, nil
 	}
-	doc, err := values.Parse(appflags.OverridesFile(id), text)
+	doc, err := values.Parse(settings.OverridesFile(id), text)
 	if err != nil {
 		return Choices{}, err
 	}

@@ -7,7 +7,7 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -162,7 +162,7 @@ func Invert(before, after, today any) (value any, overwrites bool) {
 // It returns ErrChangedSince if the commit's change cannot be separated from later changes.
 func (v Inversion) invertEdits(ctx context.Context, before, after, today keyState) (Restored, error) {
 	key := today.key
-	managed := values.At(omitted.Computed(v.Today.Managed), key)
+	managed := values.At(valuefile.Computed(v.Today.Managed), key)
 	// If the platform sets no value and either override is a list, start from an empty list.
 	managed = baseFor(managed, before.override)
 	managed = baseFor(managed, after.override)

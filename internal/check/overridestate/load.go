@@ -8,10 +8,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -40,7 +40,7 @@ func Load(repo inventory.Repo, a inventory.App, log *filelog.Log) (App, error) {
 func InversionOf(log *filelog.Log, id app.ID, major helmversion.Major, parent, commit string) (Inversion, error) {
 	commits := []string{parent, commit, log.Head}
 	hasChoices := func(commit string) bool {
-		version, err := log.Version(commit, appflags.OverridesFile(id))
+		version, err := log.Version(commit, settings.OverridesFile(id))
 		return err != nil || version != ""
 	}
 	if !slices.ContainsFunc(commits, hasChoices) {

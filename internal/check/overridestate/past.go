@@ -10,7 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
@@ -146,7 +146,7 @@ func (h *History) isUncommitted(custom map[string]any) bool {
 
 // changesChoices reports whether a commit, which must have a parent, changes overrides.yaml.
 func (h *History) changesChoices(commit filelog.Commit) bool {
-	return !h.log.SameAt(commit.ID, commit.Parents[0], appflags.OverridesFile(h.id))
+	return !h.log.SameAt(commit.ID, commit.Parents[0], settings.OverridesFile(h.id))
 }
 
 // maxVersions limits the commits of the value files in which an earlier value of the platform is looked for.
@@ -229,7 +229,7 @@ func (h *History) Earlier(ctx context.Context, commit *filelog.Commit, key value
 
 // Removal returns the commit that added the removal of a key to overrides.yaml, or nil.
 func (h *History) Removal(ctx context.Context, key values.Path) (added *filelog.Commit) {
-	file := appflags.OverridesFile(h.id)
+	file := settings.OverridesFile(h.id)
 	if h.log == nil {
 		return nil
 	}

@@ -6,11 +6,10 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
-	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
@@ -106,7 +105,7 @@ func linesOf(text []byte) [][]byte { return slices.Collect(bytes.Lines(text)) }
 // and restores the keys that are no longer removed. body is a managed file without its header, or the values that the
 // platform computes.
 func (c Choices) ManagedBody(body []byte) ([]byte, error) {
-	before := omitted.Keys(string(body))
+	before := valuefile.OmittedKeys(string(body))
 	if len(c.remove)+len(before) == 0 {
 		return body, nil
 	}
@@ -114,17 +113,17 @@ func (c Choices) ManagedBody(body []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	computed := omitted.Computed(doc)
+	computed := valuefile.Computed(doc)
 	remaining, leaves := c.splitRemoved(computed)
 	isAtKey := func(leaf values.Leaf, key values.Path) bool { return slices.Equal(leaf.Path, key) }
 	if slices.EqualFunc(leaves, before, isAtKey) { // The body omits these keys already.
 		return body, nil
 	}
-	text, err := removeInPlace(doc.Name, []byte(omitted.Strip(string(body))), computed, remaining, leaves)
+	text, err := removeInPlace(doc.Name, []byte(valuefile.StripOmitted(string(body))), computed, remaining, leaves)
 	if err != nil { // The text cannot be edited in place, for example because the key is behind a YAML alias.
 		text, err = values.Marshal(remaining)
 	}
-	return append([]byte(omitted.Text(leaves)), text...), err
+	return append([]byte(valuefile.OmittedComments(leaves)), text...), err
 }
 
 // splitRemoved splits the platform's values into those that remain and those that c removes.
@@ -141,7 +140,7 @@ func (c Choices) splitRemoved(allValues map[string]any) (remaining map[string]an
 
 // Computed returns the platform's full values for a managed file. It puts back the keys that were removed from the file.
 func Computed(file []byte) ([]byte, error) {
-	if len(omitted.In(string(file))) == 0 {
+	if len(valuefile.Omitted(string(file))) == 0 {
 		return file, nil
 	}
 	body, _, _ := valuefile.ReadManaged(file)
@@ -195,7 +194,7 @@ func (j *judge) removal(key values.Path) Override {
 		o.Why = "the key is not removed, because the managed file still has it: reconcile has not run"
 	case j.Chart != nil && !isUnset(values.At(j.Chart.Without(), key)): // Without gives the values without the overrides.
 		o.Why = "the key is not removed, because the chart now has a default for it"
-	case treediff.IsAbsent(values.At(omitted.Computed(j.Managed), key)):
+	case treediff.IsAbsent(values.At(valuefile.Computed(j.Managed), key)):
 		return Override{State: Redundant, Why: "the platform does not set the removed key today", Next: j.command("--unset", shown)}
 	default:
 		return j.unlessChartIsMissing(Override{State: OK})

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
-	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 

@@ -7,7 +7,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -28,7 +28,7 @@ func (j *judge) reverted(leaf values.Leaf) (Override, bool) {
 // omits reports whether the managed file leaves out key although the platform sets it. apl-operator treats such a key as if
 // it were overridden with null.
 func (a App) omits(key values.Path) bool {
-	return slices.ContainsFunc(omitted.Keys(a.Managed.Text()), func(other values.Path) bool { return slices.Equal(key, other) })
+	return slices.ContainsFunc(valuefile.OmittedKeys(a.Managed.Text()), func(other values.Path) bool { return slices.Equal(key, other) })
 }
 
 func whyReverted(e operator.Enforced) string {
@@ -65,7 +65,7 @@ func (a App) NewlyReverted(before App, settings *config.Config, detector *secret
 		old := values.At(before.Custom.Values, leaf.Path)
 		check(Override{Leaf: leaf}, !same(old, leaf.Value))
 	}
-	for _, key := range omitted.Keys(a.Managed.Text()) {
+	for _, key := range valuefile.OmittedKeys(a.Managed.Text()) {
 		check(Override{Leaf: values.Leaf{Path: key}, IsRemoval: true}, !before.omits(key))
 	}
 	return findings

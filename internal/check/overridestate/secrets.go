@@ -7,7 +7,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -19,7 +19,7 @@ func (a App) Secrets(detector *secret.Detector) (findings []finding.Finding) {
 	report := func(hit secret.Hit, line int, next string) {
 		if f := hit.Finding(); f.Severity == finding.Error {
 			findings = append(findings, finding.Finding{
-				Rule: ruleSecret, Severity: finding.Error, App: a.ID.String(), File: appflags.OverridesFile(a.ID), Line: line,
+				Rule: ruleSecret, Severity: finding.Error, App: a.ID.String(), File: settings.OverridesFile(a.ID), Line: line,
 				Message: f.Rule + ": " + f.Message, Next: next + "; rotate the secret if it was committed",
 			})
 		}

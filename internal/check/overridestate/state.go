@@ -9,9 +9,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
@@ -319,7 +319,7 @@ func (j *judge) finding(o Override) finding.Finding {
 	}
 	f.Line, f.Column = j.Custom.Position(o.Path)
 	if o.IsRemoval {
-		f.File, f.Line, f.Column = appflags.OverridesFile(j.ID), 0, 0
+		f.File, f.Line, f.Column = settings.OverridesFile(j.ID), 0, 0
 	}
 	return f
 }

@@ -10,8 +10,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -20,7 +20,7 @@ import (
 // commits the managed file together with what follows it.
 func runSteps(t *testing.T, repo gittest.Repo, steps []string) {
 	t.Helper()
-	files := map[string]string{"managed": layout.ManagedFile(web()), "custom": layout.CustomFile(web()), "choices": appflags.OverridesFile(web())}
+	files := map[string]string{"managed": layout.ManagedFile(web()), "custom": layout.CustomFile(web()), "choices": settings.OverridesFile(web())}
 	for _, step := range steps {
 		if command, isGit := strings.CutPrefix(step, "git "); isGit {
 			repo.Git(t, strings.Fields(command)...)

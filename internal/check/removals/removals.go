@@ -15,7 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -23,7 +23,7 @@ import (
 // Of renders an app with and without its overrides, and returns what they remove. managed is the app's managed file.
 func Of(ctx context.Context, app helmtemplate.Input, managed *values.Document) (livefields.Removals, error) {
 	installed := app
-	installed.Values = omitted.Computed(managed)
+	installed.Values = valuefile.Computed(managed)
 	if values.Equal(installed.Values, app.Values) {
 		return livefields.Removals{}, nil
 	}
@@ -92,5 +92,5 @@ func isItem(path treediff.Path, object map[string]any) bool {
 // remove fields too, as a switch does.
 func InValues(managed *values.Document, merged map[string]any) bool {
 	isGone := func(change treediff.Change) bool { return treediff.IsAbsent(change.After) }
-	return slices.ContainsFunc(changes(omitted.Computed(managed), merged), isGone)
+	return slices.ContainsFunc(changes(valuefile.Computed(managed), merged), isGone)
 }

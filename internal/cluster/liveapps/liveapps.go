@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
@@ -38,13 +38,13 @@ type Lister interface {
 
 // Suggest returns a "did you mean" hint from the live platform apps. It returns "" if they cannot be listed.
 func Suggest(ctx context.Context, client Lister, namespace, typed string) string {
-	return appname.Similar(typed, Known(ctx, client, namespace))
+	return inventory.SimilarNames(typed, Known(ctx, client, namespace))
 }
 
 // Known returns the live platform apps whose Applications are named after them.
 func Known(ctx context.Context, client Lister, namespace string) []app.ID {
 	list, _ := client.Applications(ctx, cluster.ListOptions{Namespace: namespace}) // After an error, no app is known.
-	return appname.Platform(slices.DeleteFunc(list, func(a *argocd.Application) bool {
+	return inventory.PlatformApps(slices.DeleteFunc(list, func(a *argocd.Application) bool {
 		id, err := a.ID()
 		return err != nil || id.Name() != a.Name()
 	}))

@@ -8,8 +8,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
@@ -40,12 +40,12 @@ func (r Repo) committedFiles(id app.ID) map[string][]byte {
 		return nil
 	}
 	files := map[string][]byte{}
-	for _, file := range []string{layout.CustomFile(id), appflags.OverridesFile(id), layout.ManagedFile(id)} {
+	for _, file := range []string{layout.CustomFile(id), settings.OverridesFile(id), layout.ManagedFile(id)} {
 		inWorkTree, errWorkTree := r.Tree.Read(file)
 		inHead, isCommitted, errHead := r.Head.HeadFile(file)
 		isUnreadable := errWorkTree != nil && !errors.Is(errWorkTree, fs.ErrNotExist)
 		isMissing := errWorkTree != nil || !isCommitted
-		isOptional := file == appflags.OverridesFile(id)
+		isOptional := file == settings.OverridesFile(id)
 		lacksRequiredFile := isMissing && !isOptional
 		switch {
 		case errHead != nil, isUnreadable, lacksRequiredFile:
@@ -78,5 +78,5 @@ func (r Repo) explainUncommitted(id app.ID, err error) error {
 
 // removeSameKeys reports whether two managed files leave out the same keys.
 func removeSameKeys(a, b []byte) bool {
-	return slices.EqualFunc(omitted.Keys(string(a)), omitted.Keys(string(b)), slices.Equal)
+	return slices.EqualFunc(valuefile.OmittedKeys(string(a)), valuefile.OmittedKeys(string(b)), slices.Equal)
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -205,7 +205,7 @@ func withPlatformChanges(ctx context.Context, a App, path treediff.Path) (layers
 		return layers, conflicts, nil
 	}
 	// Below is what the app would get without the user's overrides.
-	layers.Below, err = overDefaults(a.Chart, omitted.Computed(a.split().Managed))
+	layers.Below, err = overDefaults(a.Chart, valuefile.Computed(a.split().Managed))
 	return layers, conflicts, err
 }
 

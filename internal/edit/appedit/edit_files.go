@@ -17,8 +17,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/render/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 )
 
 // FileEdit is the edit of an app without a chart, or of a chart's template. From here on, it takes the same path as an edit of values.

@@ -19,16 +19,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/origin"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
-	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
-	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -63,7 +62,7 @@ func newPlatformApp(parsed inventory.App, files inventory.Repo, log func() *file
 	case err != nil:
 		return App{}, fmt.Errorf("%s: %w", custom.File, err)
 	}
-	choices, _ := files.Read(appflags.OverridesFile(parsed.ID)) // The file is optional, and state.Load reports other errors.
+	choices, _ := files.Read(settings.OverridesFile(parsed.ID)) // The file is optional, and state.Load reports other errors.
 	return App{
 		Name: parsed.ID.String(), ID: parsed.ID, Application: parsed.Application, Layers: []Layer{managed, custom}, Managed: 1, EditFile: custom.File,
 		platform: &platformApp{files: files, history: log, choices: choices},
@@ -148,7 +147,7 @@ func choicesFile(before, after App) (file, bool) {
 	if before.platform == nil {
 		return file{}, false
 	}
-	return file{path: appflags.OverridesFile(before.ID), before: before.platform.choices, after: after.platform.choices, hasChoices: true}, true
+	return file{path: settings.OverridesFile(before.ID), before: before.platform.choices, after: after.platform.choices, hasChoices: true}, true
 }
 
 // ChoicesChange describes an edited overrides.yaml.
@@ -183,16 +182,16 @@ func removedLeaves(a App, hidden secret.Texts) (leaves []origin.Leaf) {
 		return nil
 	}
 	managed := a.Layers[managedLayer].Document
-	if managed == nil || len(omitted.In(managed.Text())) == 0 {
+	if managed == nil || len(valuefile.Omitted(managed.Text())) == 0 {
 		return nil
 	}
 	// These are the managed values as the platform computed them, with the removed keys.
-	computed := omitted.Computed(managed)
+	computed := valuefile.Computed(managed)
 	masker := mask.New(a.Detector, computed)
 	masker.AddTexts(slices.Concat(hidden, secretvalues.Texts(secretvalues.Suspects(computed))))
-	lines := omitted.Lines(managed.Text())
-	removedBy := origin.Origin{Layer: origin.Custom, File: appflags.OverridesFile(a.ID)}
-	for i, leaf := range omitted.In(managed.Text()) {
+	lines := valuefile.OmittedLines(managed.Text())
+	removedBy := origin.Origin{Layer: origin.Custom, File: settings.OverridesFile(a.ID)}
+	for i, leaf := range valuefile.Omitted(managed.Text()) {
 		shown := masker.Path(leaf.Path)
 		computedAt := origin.Origin{Layer: origin.Managed, File: managed.Name, Line: lines[i]}
 		overridden := origin.Overridden{Origin: computedAt, Value: masker.Tree(shown, leaf.Value)}

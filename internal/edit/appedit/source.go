@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
-	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/origin"
 )
 
 // Ref names an app that need not be loaded yet. No two apps of a repository have the same Ref.

@@ -7,9 +7,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 )
 
 // Deployed implements Source.
@@ -54,7 +53,7 @@ func (s sourceWithAddOns) find(name string, ask func(Source) ([]Ref, error)) ([]
 		return nil, fmt.Errorf("%q names an add-on and the Application of %s; use %[2]s, or rename the add-on", name, s.platform.apps[i])
 	}
 	addOns, errAddOns := ask(s.addOns)
-	if !appname.IsPattern(name) {
+	if !inventory.IsPattern(name) {
 		return addOns, errAddOns
 	}
 	own, _ := ask(s.platform) // It is enough that the pattern fits apps of one kind.
@@ -94,7 +93,7 @@ func (s sourceWithAddOns) List(names []string, namespace string) ([]Ref, error) 
 		named := inNamespace(argoapps.Matching(s.addOns.chosen, name), namespace)
 		addOns = append(addOns, named...)
 		own, _ := s.platform.List([]string{name}, namespace) // It is enough that a pattern fits apps of one kind.
-		if len(named) == 0 || (appname.IsPattern(name) && len(own) > 0) {
+		if len(named) == 0 || (inventory.IsPattern(name) && len(own) > 0) {
 			ofPlatform = append(ofPlatform, name)
 		}
 	}

@@ -17,9 +17,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/output"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 )
 
 // argoSource is the Source of an Argo CD repository that is no values repo. Its apps come from the preview's map.

@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
-	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/origin"
 )
 
 // Past implements Source.

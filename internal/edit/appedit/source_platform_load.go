@@ -11,9 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 )
@@ -105,7 +104,7 @@ func (r Repo) checkValueFiles(a App, files []string) error {
 		if layer.Document != nil {
 			continue
 		}
-		renamed := repofiles.RenamedValueFile(layer.File, files)
+		renamed := inventory.RenamedValueFile(layer.File, files)
 		switch {
 		case renamed == "":
 			r.Deps.Warn("%s is missing, so Argo CD cannot render the app; run kubectl apl validate", layer.File)

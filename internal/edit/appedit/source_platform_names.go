@@ -8,9 +8,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/applist"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 )
@@ -46,21 +45,21 @@ func (platformSource) Others(string) []Ref { return nil }
 func (platformSource) Readers(string) []Ref { return nil }
 
 // IsApp implements Source.
-func (s platformSource) IsApp(name string) bool { return len(appname.Fitting(name, s.apps)) > 0 }
+func (s platformSource) IsApp(name string) bool { return len(inventory.AppsMatching(name, s.apps)) > 0 }
 
 // Named implements Source.
 func (s platformSource) Named(name, namespace string) ([]Ref, error) {
-	fitting := appname.Fitting(name, s.apps)
+	fitting := inventory.AppsMatching(name, s.apps)
 	inNamespace := group.Where(fitting, func(id app.ID) bool { return id.Namespace == namespace })
 	switch {
 	case len(fitting) == 0:
-		return nil, fmt.Errorf("%w: %s%s", inventory.ErrNoApp, name, appname.Hint(name, s.apps))
+		return nil, fmt.Errorf("%w: %s%s", inventory.ErrNoApp, name, inventory.NameHint(name, s.apps))
 	case len(inNamespace) > 0:
 		return refsOfIDs(inNamespace), nil
-	case appname.IsPattern(name):
+	case inventory.IsPattern(name):
 		return refsOfIDs(fitting), nil
 	}
-	id, _, err := appname.Find(name, fitting)
+	id, _, err := inventory.FindApp(name, fitting)
 	return []Ref{refOfID(id)}, err
 }
 
@@ -80,7 +79,7 @@ func (s platformSource) narrowed(refs []Ref) platformSource {
 }
 
 // Similar implements Source.
-func (s platformSource) Similar(name string) string { return appname.Similar(name, s.apps) }
+func (s platformSource) Similar(name string) string { return inventory.SimilarNames(name, s.apps) }
 
 // Likeliest implements Source.
 func (s platformSource) Likeliest(name, namespace string) [][]Ref {

@@ -13,7 +13,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
@@ -90,7 +90,7 @@ func Unfinished(repo *gitrepo.Repo, command string) []string {
 		if err != nil || digest(text) != want {
 			return nil
 		}
-		if id, isOverridesFile := appflags.OverridesOf(file); isOverridesFile {
+		if id, isOverridesFile := settings.OverridesOf(file); isOverridesFile {
 			apps = append(apps, id.String())
 		}
 	}

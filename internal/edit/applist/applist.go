@@ -19,12 +19,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -85,7 +84,7 @@ type Files struct {
 // needs to be unique only there.
 func Select(repo inventory.Repo, names []string, namespace string) ([]app.ID, error) {
 	if namespace == "" {
-		return repo.Select(appname.WithoutPatterns(names, repo.Apps()))
+		return repo.Select(inventory.WithoutPatterns(names, repo.Apps()))
 	}
 	var files, namespaces []string
 	for _, id := range repo.Apps() {
@@ -119,7 +118,7 @@ func Read(ctx context.Context, repo inventory.Repo, ids []app.ID) (*List, error)
 			Application: existing(repo, layout.ApplicationFile(id)),
 			Managed:     existing(repo, layout.ManagedFile(id)),
 			Custom:      existing(repo, layout.CustomFile(id)),
-			Overrides:   existing(repo, appflags.OverridesFile(id)),
+			Overrides:   existing(repo, settings.OverridesFile(id)),
 		}
 		a.report(check.RuleShape, a.readApplication(repo))
 		a.report(check.RuleParse, a.readOverrides(repo, detector))

@@ -15,7 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/appset"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 )
 
 // maxNamed limits the apps that a message names.
@@ -24,12 +24,12 @@ const maxNamed = 8
 // Matching returns the apps that a name or a pattern fits. The name of an Application fits all its sources, and its short
 // form all Applications that have it. The name of a set fits all its apps, unless a known app has that name.
 func Matching(apps []*App, name string) []*App {
-	fits := appname.Matcher(path.Clean(name))
+	fits := inventory.Matcher(path.Clean(name))
 	fitsItself := func(a *App) bool {
 		return fits(a.Name) || fits(a.Pair.ListedNames()...) || slices.Contains(Names(a.Kustomized), name)
 	}
 	matching := group.Where(apps, fitsItself)
-	if appname.IsPattern(name) || slices.ContainsFunc(matching, func(a *App) bool { return a.set() != a.Pair && !a.IsAssumed() }) {
+	if inventory.IsPattern(name) || slices.ContainsFunc(matching, func(a *App) bool { return a.set() != a.Pair && !a.IsAssumed() }) {
 		return matching
 	}
 	return group.Where(apps, func(a *App) bool { return fitsItself(a) || a.isOfSet(name) })
@@ -115,7 +115,7 @@ func namedLikeUnknown(apps []*App, name string) error {
 	var fitting []*graph.Pair
 	for _, p := range apps[0].index.found.Map.Others() {
 		pattern := appset.UnknownPart.ReplaceAllString(kubefields.NestedString(p.After.Tree, "metadata", "name"), "*")
-		if p.StandsFor != nil && strings.Trim(pattern, "*-.") != "" && appname.Matcher(pattern)(name) {
+		if p.StandsFor != nil && strings.Trim(pattern, "*-.") != "" && inventory.Matcher(pattern)(name) {
 			fitting = append(fitting, p)
 		}
 	}
@@ -143,7 +143,7 @@ func firstUnparsed(apps []*App) string {
 // Select is like Named, but also returns an error for a name that several Applications have. Only a pattern and a set mean several.
 func Select(apps []*App, name string) ([]*App, error) {
 	named, err := Named(apps, name)
-	if err != nil || appname.IsPattern(name) {
+	if err != nil || inventory.IsPattern(name) {
 		return named, err
 	}
 	var choices []string
@@ -178,7 +178,7 @@ func Charts(apps []*App, name string) ([]*App, error) {
 		return nil, fmt.Errorf("%s: %w", selected[0].Name, selected[0].Err())
 	case len(charts) == 0:
 		return nil, errors.New(selected[0].WithoutValues())
-	case len(charts) > 1 && !appname.IsPattern(name) && !charts[0].isOfSet(name):
+	case len(charts) > 1 && !inventory.IsPattern(name) && !charts[0].isOfSet(name):
 		return nil, errSeveral(name, Names(charts))
 	}
 	return charts, nil

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
-	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 

@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -97,7 +97,7 @@ func (c *commit) overridden(known []app.ID) (apps []app.ID) {
 	}
 	for _, id := range known {
 		isEdited := func(file fileChange) bool {
-			return file.path == appflags.OverridesFile(id) || file.path == layout.CustomFile(id)
+			return file.path == settings.OverridesFile(id) || file.path == layout.CustomFile(id)
 		}
 		addsOrRemovesApp := func(file fileChange) bool {
 			return file.path == layout.ManagedFile(id) && (file.before == "" || file.after == "")

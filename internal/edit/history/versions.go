@@ -12,8 +12,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -76,7 +76,7 @@ func versionOf(doc *values.Document) version {
 	if doc == nil {
 		return version{}
 	}
-	return version{values: omitted.Computed(doc), removed: omitted.Keys(doc.Text())}
+	return version{values: valuefile.Computed(doc), removed: valuefile.OmittedKeys(doc.Text())}
 }
 
 func (p *player) parse(file string, text []byte) version {

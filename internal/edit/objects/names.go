@@ -8,7 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 )
 
 // AppsOf returns names, with each name of an object or a pod replaced by the name of its app. The namespace can be "". Any
@@ -29,7 +29,7 @@ func AppsOf(ctx context.Context, repo appedit.Repo, namespace string, names []st
 // appOf is AppsOf for one name. It renders all apps only for a name that begins with a kind of Kubernetes, or
 // that looks like a pod's.
 func (f *finder) appOf(ctx context.Context, name string) (string, error) {
-	if f.repo.IsApp(name) || appname.IsPattern(name) {
+	if f.repo.IsApp(name) || inventory.IsPattern(name) {
 		return name, nil
 	}
 	typed := workload.ParseName(name)

@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 )
 
 // Map says which apps a repository has, and which of them read a file. Besides the known apps, it has one for what git does not
@@ -115,7 +115,7 @@ func (m *Map) Searched() []*graph.Pair {
 
 // Named returns those of Searched that a name or a pattern fits. The name of a set fits all that stand for its apps.
 func (m *Map) Named(name string) []*graph.Pair {
-	fits := appname.Matcher(path.Clean(name))
+	fits := inventory.Matcher(path.Clean(name))
 	return group.Where(m.Searched(), func(p *graph.Pair) bool { return fits(p.ListedNames()...) })
 }
 

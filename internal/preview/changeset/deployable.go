@@ -9,7 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 )
 
 var (
@@ -46,7 +46,7 @@ func isDeployable(tree *source.Tree, name string) bool {
 		return false
 	}
 	base := path.Base(name)
-	_, isOverrides := appflags.OverridesOf(name)
+	_, isOverrides := settings.OverridesOf(name)
 	switch {
 	case IsDocumentation(name), toolFolder.MatchString(name), isOverrides:
 		return false

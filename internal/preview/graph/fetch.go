@@ -10,7 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 )
 
 // FetchScope says which apps may use the network in a question about some of them. The others get what the cache has. Sets and
@@ -34,7 +34,7 @@ const (
 
 // NewFetchScope returns nil without names, and for a pattern, which can match an app of any owner.
 func NewFetchScope(names []string) *FetchScope {
-	if len(names) == 0 || slices.ContainsFunc(names, appname.IsPattern) {
+	if len(names) == 0 || slices.ContainsFunc(names, inventory.IsPattern) {
 		return nil
 	}
 	return &FetchScope{names: names, added: map[string]bool{}}

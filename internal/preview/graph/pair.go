@@ -10,7 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -76,7 +76,7 @@ func (p *Pair) IsOnDemand() bool { return p.Root().Node().IsOnDemand }
 
 // IsAddOn reports whether the pair is an add-on of App Platform, or is owned by one.
 func (p *Pair) IsAddOn() bool {
-	return p.IsAtOrBelow(func(above *Pair) bool { return repofiles.IsAddOnFile(above.Node().File) })
+	return p.IsAtOrBelow(func(above *Pair) bool { return inventory.IsAddOnFile(above.Node().File) })
 }
 
 // IsSet reports whether the pair is an ApplicationSet.

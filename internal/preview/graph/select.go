@@ -7,7 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
@@ -61,13 +61,13 @@ func Select(pairs []*Pair, apps []string) error {
 // Named returns the pairs that a name or a pattern fits. A pattern is tried only on the names that kubectl apl get lists,
 // since apps of any name can share a release name or an ApplicationSet.
 func Named(pairs []*Pair, name string) []*Pair {
-	if appname.IsPattern(name) {
+	if inventory.IsPattern(name) {
 		TellApart(pairs)
 	}
-	fits := appname.Matcher(name)
+	fits := inventory.Matcher(name)
 	return group.Where(pairs, func(p *Pair) bool {
 		names := slices.Concat(p.ListedNames(), p.SourceNames())
-		if !appname.IsPattern(name) && !p.IsOnDemand() {
+		if !inventory.IsPattern(name) && !p.IsOnDemand() {
 			names = slices.Concat(names, p.Before.Names(), p.After.Names(), p.chartNames())
 		}
 		return fits(names...)
@@ -109,7 +109,7 @@ func hint(name string, pairs []*Pair) string {
 		return similar
 	}
 	if ofPlatform != nil {
-		return appname.Hint(name, ofPlatform)
+		return inventory.NameHint(name, ofPlatform)
 	}
 	if listed == nil {
 		return "; list the apps with kubectl apl get"

@@ -15,7 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -95,7 +95,7 @@ func (x *index) strayApplication(ctx context.Context, p *graph.Pair) []Problem {
 			own, isNew = o.ID.Namespace, true
 		}
 	}
-	isWatched := own == x.Apps.ArgoNamespace || (own == repofiles.AddOnsNamespace && p.IsAddOn())
+	isWatched := own == x.Apps.ArgoNamespace || (own == inventory.AddOnsNamespace && p.IsAddOn())
 	if !isNew || own == "" || isWatched {
 		return nil
 	}

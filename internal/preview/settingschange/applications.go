@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -39,7 +39,7 @@ func (s *side) readApplications() {
 	entries, _ := fs.ReadDir(s.fs, layout.ApplicationsDir) // The folder is missing until an app has moved.
 	for _, entry := range entries {
 		name := layout.ApplicationsDir + "/" + entry.Name()
-		if !repofiles.IsManifest(name) {
+		if !inventory.IsManifest(name) {
 			continue
 		}
 		text, err := fs.ReadFile(s.fs, name)

@@ -5,7 +5,7 @@ import (
 	"io/fs"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appflags"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -32,7 +32,7 @@ func (a *applier) follow(id app.ID) {
 	followed := overridestate.App{ID: id, Managed: managed, Custom: custom, Choices: choices, Past: past}
 	updates, choices := followed.Follow(context.Background(), a.after.releases[id].values) // This past reads nothing.
 	if recorded, err := choices.Text(); err == nil && recorded != nil {
-		a.Work.Files[appflags.OverridesFile(id)] = recorded
+		a.Work.Files[settings.OverridesFile(id)] = recorded
 	}
 	for _, update := range updates {
 		if edited, err := overridestate.Rewrite(name, text, update); err == nil {

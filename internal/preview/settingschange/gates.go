@@ -7,10 +7,9 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/artifactapps"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/enabled"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
-	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -60,8 +59,8 @@ func disabledReleases(base, work *side) []Deletion {
 
 // disabledElsewhere returns a deletion if the change turns off a flag that only later platform versions can read.
 func disabledElsewhere(id app.ID, base, work *side) []Deletion {
-	before, errBefore := enabled.Read(base.readFile)
-	after, errAfter := enabled.Read(work.readFile)
+	before, errBefore := settings.ReadEnabledFlags(base.readFile)
+	after, errAfter := settings.ReadEnabledFlags(work.readFile)
 	if errBefore != nil || errAfter != nil {
 		return nil
 	}

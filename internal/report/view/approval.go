@@ -8,9 +8,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/scan"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
-	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
 )
 
 // Approval returns a migration plan as a report for approvers. It has a preface for the owners of apps, then the steps and

@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -88,7 +88,7 @@ func narrowApps(table report.Group, apps []applist.App, width int) {
 		known = append(known, a.ID())
 	}
 	for i, id := range known {
-		isUnique := slices.Equal(appname.Matches(id.Release, known), []app.ID{id})
+		isUnique := slices.Equal(inventory.AppsNamed(id.Release, known), []app.ID{id})
 		if isUnique {
 			table.Rows[i][appColumn] = id.Release
 		}

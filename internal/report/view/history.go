@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 )
 
 // maxReason limits the characters that are shown of a commit's body, and maxUndo those of a command, without -o wide.

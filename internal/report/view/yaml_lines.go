@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
-	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/origin"
 )
 
 // hunk holds neighbouring lines that an edit removes, and the lines that it adds in their place.

@@ -21,7 +21,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )

@@ -8,8 +8,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/omitted"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -34,7 +34,7 @@ func (e *editor) remove(key values.Path) (err error) {
 		err = e.writeNull(key)
 	case overridestate.ByOmission:
 		// If the platform computes this key, note that the managed file must leave it out.
-		if !treediff.IsAbsent(values.At(omitted.Computed(e.managed), key)) {
+		if !treediff.IsAbsent(values.At(valuefile.Computed(e.managed), key)) {
 			choices = choices.Removing(key)
 		}
 		e.Text, err = rawvalues.Remove(e.App.Custom, e.Text, key)
@@ -108,7 +108,7 @@ func (e *editor) choose(choices overridestate.Choices) error {
 // writeManaged updates the managed file so that it lacks exactly the keys that the user has removed with --remove.
 // It updates both the text, e.Managed, and the parsed document, e.managed.
 func (e *editor) writeManaged() (err error) {
-	toLeaveOut, alreadyLeftOut := e.Choices.Removed(), omitted.In(string(e.Managed))
+	toLeaveOut, alreadyLeftOut := e.Choices.Removed(), valuefile.Omitted(string(e.Managed))
 	if len(toLeaveOut) == 0 && len(alreadyLeftOut) == 0 {
 		return nil
 	}
