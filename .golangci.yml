@@ -105,7 +105,7 @@ linters:
           files:
             - "${config-path}/{cmd/kubectl-apl,config,internal,pkg,plugin/printer}/**"
             - "!**/internal/instances/run/**"
-            - "!**/pkg/cluster/**"
+            - "!**/internal/cluster/**"
             - "!**/internal/controller/*.go"
             - "!**/internal/controller/instances/*.go"
             - "!**/internal/kube/apicheck/*.go"
@@ -206,7 +206,7 @@ linters:
             - "**/internal/valuesrepo/inventory/*.go"
             - "**/pkg/layout/*.go"
             - "**/internal/valuesrepo/origin/*.go"
-            - "**/pkg/preflight/*.go"
+            - "**/internal/cluster/preflight/*.go"
             - "**/internal/valuesrepo/scan/*.go"
             - "**/internal/model/schema/*.go"
             - "**/internal/model/secret/*.go"
@@ -262,7 +262,7 @@ linters:
     rules:
       - path: ^internal/test/ # harnesses are no part of the product
         linters: [depguard]
-      - path: ^(internal/model/syncrules|pkg/preflight)/
+      - path: ^(internal/model/syncrules|internal/cluster/preflight)/
         linters: [forbidigo]
         text: HasSyncOption
       # Besides package assess: the manifests of Applications, plain manifests, and the live diff.

@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"io"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
 // maxOtherKinds limits the warnings, for each input, about objects that are not Applications.

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
@@ -93,7 +93,7 @@ func (c *command) withPushAndWait(out outcome, w move.Written, err error) outcom
 		if c.retry != "" {
 			next = "keep waiting with " + c.retry
 		}
-		if errors.Is(err, rootapp.ErrStuck) {
+		if errors.Is(err, synced.ErrStuck) {
 			next = "see what to do with " + statusCommand
 		}
 		out.err = fmt.Errorf("%w; commit %.10s is pushed, so %s", err, w.Pushed.Commit, next)

@@ -11,7 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 )
 
 // screen is a terminal of a width, with a clock that goes on by a step whenever it is asked.
@@ -207,7 +207,7 @@ func TestWaitsAreLoggedWithoutATerminal(t *testing.T) {
 		if second < 2 {
 			state = "no root app"
 		}
-		progress(rootapp.Waiting+state, 0, 0)
+		progress(synced.Waiting+state, 0, 0)
 	}
 	const want = "waiting for Argo CD: no root app\nwaiting for Argo CD: web: is syncing\nstill waiting for Argo CD: web: is syncing\n"
 	if diff := cmp.Diff(want, log.String()); diff != "" {

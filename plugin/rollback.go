@@ -9,7 +9,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/rollbackeffect"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
@@ -20,7 +21,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/rollback"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
@@ -236,8 +236,8 @@ func (o *rollbackOptions) input(ctx context.Context) (in rollback.Input, err err
 	if o.push {
 		in.Await = func(ctx context.Context, rootApp string, pushed gitrepo.Pushed) error {
 			o.lastPush = &pushed
-			push := rootapp.Push{Cluster: client, Repo: repo, Namespace: o.connection.namespace(), RootApp: rootApp, Commit: pushed.Commit, RootOptional: true}
-			return rootapp.AwaitRoot(ctx, push, o.waitTimeout(), o.progress(logPause))
+			push := synced.Push{Cluster: client, Repo: repo, Namespace: o.connection.namespace(), RootApp: rootApp, Commit: pushed.Commit, RootOptional: true}
+			return synced.AwaitRoot(ctx, push, o.waitTimeout(), o.progress(logPause))
 		}
 	}
 	if len(in.Entries) == 0 {

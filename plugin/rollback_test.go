@@ -19,7 +19,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
@@ -67,7 +67,7 @@ func actors(t *testing.T, c *testcluster.Cluster) map[string]func(ts *testscript
 			ts.Defer(func() { cancel(); running.Wait() })
 			repo := ts.MkAbs(args[1])
 			running.Go(func() {
-				for steps.Sleep(ctx, 50*time.Millisecond) == nil {
+				for cluster.Sleep(ctx, 50*time.Millisecond) == nil {
 					if err := answerRefresh(ctx, c, args[0], repo); err != nil && ctx.Err() == nil {
 						t.Errorf("follow: %v", err)
 					}

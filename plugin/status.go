@@ -7,15 +7,15 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
 	appstatus "github.com/kubectl-apl/kubectl-apl/pkg/status"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
@@ -163,7 +163,7 @@ func (o *statusOptions) readCluster(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	o.in.OperatorRound = operator.ReadRound(ctx, client)
+	o.in.OperatorRound = liveapps.ReadOperatorRound(ctx, client)
 	o.in.Controller = controllerstatus.Summarize(ctx, client, o.env.Now())
 	if o.watch {
 		return o.follow(ctx, client)

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 )
 
@@ -67,7 +67,7 @@ func (c *command) progress(delay time.Duration) func(stage string, done, total i
 	var began, loggedAt time.Time
 	var logged string
 	return func(stage string, _, _ int) {
-		if !strings.HasPrefix(stage, rootapp.Waiting) {
+		if !strings.HasPrefix(stage, synced.Waiting) {
 			return
 		}
 		now := c.env.Now()

@@ -7,8 +7,8 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
 )
 
 // maxTick is the longest time between two looks at the pauses, and at Argo CD's progress.
@@ -52,7 +52,7 @@ func (c *controller) setSuspended(ctx context.Context, suspended bool) {
 
 // repeat calls step until ctx ends. It logs each error once, with its effect.
 func (c *controller) repeat(ctx context.Context, interval time.Duration, effect string, step func(context.Context) error) {
-	for steps.Sleep(ctx, interval) == nil {
+	for cluster.Sleep(ctx, interval) == nil {
 		if err := step(ctx); err != nil && ctx.Err() == nil {
 			c.logOnce(slog.LevelWarn, effect, "error", err.Error())
 		}

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
@@ -31,9 +31,9 @@ func (c *confirmer) confirm(ctx context.Context) error {
 	if len(names) == 0 {
 		return nil
 	}
-	push := rootapp.Push{Cluster: c.cluster, Repo: c.clone, Namespace: argocd.Namespace, Commit: head}
-	err := rootapp.Confirm(ctx, push, names, confirmTime)
-	if errors.Is(err, rootapp.ErrTimeout) || errors.Is(err, rootapp.ErrStuck) { // The state names those apps.
+	push := synced.Push{Cluster: c.cluster, Repo: c.clone, Namespace: argocd.Namespace, Commit: head}
+	err := synced.Confirm(ctx, push, names, confirmTime)
+	if errors.Is(err, synced.ErrTimeout) || errors.Is(err, synced.ErrStuck) { // The state names those apps.
 		return nil
 	}
 	return err

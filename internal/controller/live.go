@@ -8,7 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
@@ -33,7 +33,7 @@ func newLiveApp(a *argocd.Application) *liveApp {
 	live := &liveApp{Application: a, id: form.ID, moved: moved && form.ID.Name() == a.Name(), chart: pause.ChartOf(a)}
 	source, err := a.ChartSource()
 	release, found := applied.Of(a)
-	if err == nil && found && !operator.Is(form.ID) && argocd.SameRepo(source.RepoURL, release.Source.RepoURL) {
+	if err == nil && found && !liveapps.IsOperator(form.ID) && argocd.SameRepo(source.RepoURL, release.Source.RepoURL) {
 		live.written = pause.ChartOf(release.Inline)
 	}
 	return live
@@ -91,7 +91,7 @@ func trim(object any) (any, error) {
 	metadata := kubefields.NestedMap(a.Object, "metadata")
 	keepOnly(kubefields.NestedMap(metadata, "annotations"), argocd.SkipReconcile, argocd.Paused, argocd.Suspended, argocd.Refreshed)
 	metadata["managedFields"] = slices.DeleteFunc(kubefields.Nested[[]any](metadata, "managedFields"), func(entry any) bool {
-		return kubefields.NestedString(entry, "manager") != operator.Manager
+		return kubefields.NestedString(entry, "manager") != liveapps.OperatorManager
 	})
 	helm := kubefields.NestedMap(a.Object, "spec", "source", "helm")
 	if text, found := helm["values"].(string); found && !strings.HasPrefix(text, hashed) {

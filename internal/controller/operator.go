@@ -5,13 +5,13 @@ import (
 	"log/slog"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 )
 
 // followOperator sets the metric for a failing operator. It saves the error in the state too, because the operator
 // erases its own record whenever it tries again.
 func (c *controller) followOperator(ctx context.Context) error {
-	round := operator.ReadRound(ctx, c.cluster)
+	round := liveapps.ReadOperatorRound(ctx, c.cluster)
 	if round.Unknown != "" {
 		c.logOnce(slog.LevelInfo, "cannot tell whether the rounds of apl-operator fail", "error", round.Unknown)
 		c.metrics.operatorFailing.Set(0)

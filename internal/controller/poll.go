@@ -6,8 +6,8 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/submission"
 )
 
@@ -35,7 +35,7 @@ func (c *controller) poll(ctx context.Context, q queue) {
 		}
 		lastSubmissions = submissions
 
-		if err := steps.Sleep(ctx, c.Poll); err != nil {
+		if err := cluster.Sleep(ctx, c.Poll); err != nil {
 			return
 		}
 	}

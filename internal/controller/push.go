@@ -8,12 +8,11 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
 // errOperatorWrote aborts a commit that may hold only part of the changes that apl-operator is making.
@@ -71,7 +70,7 @@ func (r *round) pauseFor(ctx context.Context, commit string) error {
 	}
 	if root := apps[r.RootApp]; root != nil && cannotCompare(root.Application) {
 		return fmt.Errorf("the root app %s cannot compare its folder, so apps would sync new values on their old chart; "+
-			"see why with kubectl describe %s", r.RootApp, steps.Application(argocd.Namespace, r.RootApp))
+			"see why with kubectl describe %s", r.RootApp, cluster.KubectlArguments(argocd.Namespace, r.RootApp))
 	}
 
 	r.pauser.mu.Lock()
@@ -85,7 +84,7 @@ func (r *round) pauseFor(ctx context.Context, commit string) error {
 	case err != nil:
 		return err
 	}
-	return steps.Sleep(ctx, settled.Sub(r.Now()))
+	return cluster.Sleep(ctx, settled.Sub(r.Now()))
 }
 
 // cannotCompare reports whether Argo CD fails to read an Application's sources, as it does for one invalid file.

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -66,7 +66,7 @@ func (r *round) refresh(ctx context.Context) error {
 			f.names = append(f.names, names...)
 		}
 	}
-	push := rootapp.Push{Cluster: r.cluster, Repo: r.clone, Namespace: argocd.Namespace, RootApp: r.RootApp, Commit: last.ID}
+	push := synced.Push{Cluster: r.cluster, Repo: r.clone, Namespace: argocd.Namespace, RootApp: r.RootApp, Commit: last.ID}
 	go func(log *slog.Logger) {
 		err := awaitApps(ctx, push, names)
 		if err != nil && ctx.Err() != nil {
@@ -98,12 +98,12 @@ func (r *round) toRefresh() (names []string) {
 	return names
 }
 
-// awaitApps is like rootapp.AwaitApps, but goes on after a request has failed.
-func awaitApps(ctx context.Context, push rootapp.Push, names []string) (err error) {
+// awaitApps is like synced.AwaitApps, but goes on after a request has failed.
+func awaitApps(ctx context.Context, push synced.Push, names []string) (err error) {
 	for range refreshAttempts {
-		err = rootapp.AwaitApps(ctx, push, names, refreshTime, nil)
-		ended := err == nil || errors.Is(err, rootapp.ErrTimeout) || errors.Is(err, rootapp.ErrStuck)
-		if ended || steps.Sleep(ctx, time.Second) != nil {
+		err = synced.AwaitApps(ctx, push, names, refreshTime, nil)
+		ended := err == nil || errors.Is(err, synced.ErrTimeout) || errors.Is(err, synced.ErrStuck)
+		if ended || cluster.Sleep(ctx, time.Second) != nil {
 			break
 		}
 	}

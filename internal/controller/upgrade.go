@@ -5,9 +5,9 @@ import (
 	"errors"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
 // operatorStatus is what apl-operator says about its round.

@@ -13,14 +13,13 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/submission"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -184,7 +183,7 @@ func updateCopy(ctx context.Context, client *cluster.Client, live, wanted *corev
 
 // putCopy writes a copy. It replaces a ConfigMap that someone has made immutable or added keys to: no apply undoes that.
 func putCopy(ctx context.Context, client *cluster.Client, object *corev1.ConfigMap) error {
-	options := cluster.WriteOptions{Manager: steps.Manager}
+	options := cluster.WriteOptions{Manager: cluster.FieldManager}
 	live, _, err := client.ApplyConfigMap(ctx, object, options)
 	immutable := errors.Is(err, cluster.ErrRefused)
 	hasOtherKeys := err == nil && !sameData(live, object)

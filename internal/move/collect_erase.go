@@ -7,9 +7,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/submission"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/collect"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -70,7 +69,7 @@ func eraseValues(ctx context.Context, client *cluster.Client, live, object *core
 		cluster.Add(object.Annotations, "metadata", "annotations"),
 		cluster.Add(map[string]string{}, "data"),
 		cluster.Add(map[string]string{}, "binaryData"),
-	}, cluster.WriteOptions{Manager: steps.Manager})
+	}, cluster.WriteOptions{Manager: cluster.FieldManager})
 	if errors.Is(err, cluster.ErrRefused) { // An immutable ConfigMap can only be replaced.
 		object.ResourceVersion = cluster.NoVersion
 		return client.DeleteConfigMap(ctx, live, cluster.WriteOptions{})

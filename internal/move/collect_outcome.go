@@ -11,10 +11,9 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/submission"
 	"github.com/kubectl-apl/kubectl-apl/pkg/admission"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/collect"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -85,7 +84,7 @@ func (r *run) recordOutcomes(ctx context.Context, client *cluster.Client, plan *
 }
 
 func (r *run) applyOutcome(ctx context.Context, client *cluster.Client, object *corev1.ConfigMap) error {
-	_, _, err := client.ApplyConfigMap(ctx, object, cluster.WriteOptions{Manager: steps.Manager})
+	_, _, err := client.ApplyConfigMap(ctx, object, cluster.WriteOptions{Manager: cluster.FieldManager})
 	return r.warnIfDenied(ignoreOvertaken(err), "cannot tell a submitter why the values are not collected")
 }
 
@@ -120,7 +119,7 @@ func forOwner(s collect.Submission) (list []finding.Finding) {
 // AwaitOutcome waits until the submitted ConfigMap is collected, refused, replaced or withdrawn. A timeout is an error.
 func AwaitOutcome(ctx context.Context, client *cluster.Client, submitted *corev1.ConfigMap, timeout time.Duration) (*Outcome, error) {
 	var outcome *Outcome
-	done, err := steps.Wait(ctx, timeout, func() (bool, error) {
+	done, err := cluster.Wait(ctx, timeout, func() (bool, error) {
 		live, err := client.ConfigMap(ctx, submitted.Namespace, submitted.Name)
 		if err != nil && !errors.Is(err, cluster.ErrNotFound) {
 			return false, err

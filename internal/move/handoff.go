@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/handoff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -50,8 +50,8 @@ func (d Deps) refreshManualRoot(ctx context.Context, client *cluster.Client, req
 		d.Warn("a dry run does not refresh the root app, so it sees git as of %s", comparedAt)
 		return nil
 	}
-	push := rootapp.Push{Cluster: client, Namespace: request.Namespace, RootApp: request.RootApp}
-	if err := rootapp.AwaitRefresh(ctx, push, request.Timeout, d.Progress); err != nil {
+	push := synced.Push{Cluster: client, Namespace: request.Namespace, RootApp: request.RootApp}
+	if err := synced.AwaitRefresh(ctx, push, request.Timeout, d.Progress); err != nil {
 		return fmt.Errorf("auto-sync stays off, since it is not known what the first sync would prune: %w", err)
 	}
 	return nil

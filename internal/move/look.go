@@ -6,10 +6,9 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
 // Look reads the objects that a push has changed. It gets the state of the branch before the run.
@@ -38,10 +37,10 @@ func (r *run) confirm(ctx context.Context, client *cluster.Client, look Look, wr
 		return waited
 	}
 	var seen Seen
-	hasArrived, err := steps.Wait(ctx, min(timeLeft, lookTime), func() (_ bool, err error) {
+	hasArrived, err := cluster.Wait(ctx, min(timeLeft, lookTime), func() (_ bool, err error) {
 		seen, err = look(ctx, client, r.repo, r.branch)
 		if seen.Missing != "" {
-			r.Progress(rootapp.Waiting+"the cluster does not have the changed fields yet", 0, 0)
+			r.Progress(synced.Waiting+"the cluster does not have the changed fields yet", 0, 0)
 		}
 		return seen.Missing == "", err
 	})
@@ -60,5 +59,5 @@ func (r *run) confirm(ctx context.Context, client *cluster.Client, look Look, wr
 
 // hasEnded reports whether a wait has failed because of Argo CD's state, and not because of a request.
 func hasEnded(waited error) bool {
-	return errors.Is(waited, rootapp.ErrTimeout) || errors.Is(waited, rootapp.ErrStuck)
+	return errors.Is(waited, synced.ErrTimeout) || errors.Is(waited, synced.ErrStuck)
 }

@@ -6,14 +6,14 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/preflight"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
-	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -150,7 +150,7 @@ func (m *migration) checkRawValueArrives(ctx context.Context, owner *argocd.Appl
 		return errors.New("argocd/argocd has already moved" + byHand)
 	case kubefields.NestedMap(owner.Object(), "spec", "source", "helm")["valuesObject"] != nil:
 		return errors.New("argocd/argocd has a valuesObject, which hides the values of apl-operator" + byHand)
-	case !operator.Check(m.input.Cluster.Operator).Active:
+	case !liveapps.CheckOperator(m.input.Cluster.Operator).Active:
 		return errors.New("apl-operator is not running, and would not apply the setting" + byHand)
 	}
 	committed, err := m.repo.HeadFiles(ctx, layout.ApplicationsDir)

@@ -5,12 +5,11 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
@@ -81,27 +80,27 @@ func (m *migration) patchOptions(ctx context.Context, r *remedy) error {
 		"kind":       "ConfigMap",
 		"metadata":   map[string]any{"name": argocd.SettingsConfigMap, "namespace": m.Namespace},
 	}
-	_, err := m.client.PatchObject(ctx, configMap, patch, cluster.WriteOptions{Manager: steps.Manager})
+	_, err := m.client.PatchObject(ctx, configMap, patch, cluster.WriteOptions{Manager: cluster.FieldManager})
 	return err
 }
 
 func (m *migration) awaitOptions(ctx context.Context) error {
 	var pending string
-	done, err := steps.Wait(ctx, m.write.Timeout, func() (bool, error) {
+	done, err := cluster.Wait(ctx, m.write.Timeout, func() (bool, error) {
 		var err error
 		pending, err = m.pendingOptions(ctx)
 		if err != nil {
 			return false, err
 		}
 		if pending != "" {
-			m.Progress(rootapp.Waiting+pending, 0, 0)
+			m.Progress(synced.Waiting+pending, 0, 0)
 		}
 		return pending == "", nil
 	})
 	if err != nil || done {
 		return err
 	}
-	return fmt.Errorf("%w after %s %s%s", rootapp.ErrTimeout, m.write.Timeout, rootapp.Waiting, pending)
+	return fmt.Errorf("%w after %s %s%s", synced.ErrTimeout, m.write.Timeout, synced.Waiting, pending)
 }
 
 // pendingOptions says who has yet to pass the option on to argocd-cm. It returns "" once the option is there.

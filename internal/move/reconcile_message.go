@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
@@ -193,7 +193,7 @@ func (u *unattended) settingsCommit(ctx context.Context) (commit.Commit, error) 
 	}
 	delete(folders, layout.ValuesDir)
 	delete(folders, layout.ManifestsDir)
-	return u.history.LastChangeExcept(ctx, operator.CommitSubject, slices.Sorted(maps.Keys(folders))...)
+	return u.history.LastChangeExcept(ctx, liveapps.OperatorCommitSubject, slices.Sorted(maps.Keys(folders))...)
 }
 
 // inert shortens a user's text to one line, in which a git host finds no mention and no reference to an issue.

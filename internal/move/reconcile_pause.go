@@ -7,14 +7,13 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
 const (
@@ -64,7 +63,7 @@ func (p *pushPauser) push(ctx context.Context, commit string, inputs []string) (
 		p.Warn("apps %s: %v", mixedSync, err)
 	}
 	if len(p.paused) > 0 {
-		_ = steps.Sleep(ctx, pause.Settle) // The push reports an interrupt.
+		_ = cluster.Sleep(ctx, pause.Settle) // The push reports an interrupt.
 	}
 	return p.repo.Push(ctx, commit, inputs)
 }
@@ -112,11 +111,11 @@ func (p *pushPauser) finish(ctx context.Context, pushed *gitrepo.Pushed) {
 	}
 	limited, cancel := context.WithTimeout(ctx, p.limit())
 	defer cancel()
-	push := rootapp.Push{Cluster: p.client, Repo: p.repo, Namespace: p.Namespace, RootApp: p.rootApp, Commit: pushed.Commit}
-	_ = rootapp.AwaitRoot(limited, push, p.limit(), p.Progress) // Only the apps' charts tell whether it has worked.
+	push := synced.Push{Cluster: p.client, Repo: p.repo, Namespace: p.Namespace, RootApp: p.rootApp, Commit: pushed.Commit}
+	_ = synced.AwaitRoot(limited, push, p.limit(), p.Progress) // Only the apps' charts tell whether it has worked.
 	total := len(waiting)
 	hasChart := func(a *argocd.Application, mark pause.Mark) bool { return mark.Ended(a) }
-	_, _ = steps.Wait(limited, p.limit(), func() (bool, error) { // The apps are released below, whatever has ended the wait.
+	_, _ = cluster.Wait(limited, p.limit(), func() (bool, error) { // The apps are released below, whatever has ended the wait.
 		p.Progress("waiting for the root app to give paused apps their chart", total-len(waiting), total)
 		p.release(ctx, waiting, hasChart)
 		if live, err := p.list(limited); err == nil {

@@ -6,10 +6,9 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/livefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 )
 
 // HandOverCommand hands the removals of all apps over to Argo CD, and waits until they have left the cluster.
@@ -27,15 +26,15 @@ func (r *run) handOverBeforePush(ctx context.Context, removals map[string]livefi
 }
 
 // awaitRemovals waits for the apps, and then until the cluster no longer has what their overrides remove.
-func (r *run) awaitRemovals(ctx context.Context, client *cluster.Client, push rootapp.Push, awaited Awaited, deadline time.Time) error {
-	waited := rootapp.AwaitApps(ctx, push, awaited.Names, r.write.Timeout, r.Progress)
+func (r *run) awaitRemovals(ctx context.Context, client *cluster.Client, push synced.Push, awaited Awaited, deadline time.Time) error {
+	waited := synced.AwaitApps(ctx, push, awaited.Names, r.write.Timeout, r.Progress)
 	if len(awaited.Removals) == 0 || (waited != nil && !hasEnded(waited)) {
 		return waited
 	}
 	// An object is handed over only once Argo CD has stopped rendering it.
 	handed, notHanded := livefields.HandOver(ctx, client, r.Namespace, awaited.Removals)
 	if len(handed) > 0 && r.Now().Before(deadline) {
-		waited = rootapp.AwaitApps(ctx, push, awaited.Names, deadline.Sub(r.Now()), r.Progress)
+		waited = synced.AwaitApps(ctx, push, awaited.Names, deadline.Sub(r.Now()), r.Progress)
 	}
 	remaining, err := r.awaitLeaving(ctx, client, awaited.Removals, min(deadline.Sub(r.Now()), lookTime), waited != nil)
 	if err != nil {
@@ -56,7 +55,7 @@ func (r *run) awaitLeaving(
 	if err != nil {
 		return remaining, err
 	}
-	_, err = steps.Wait(ctx, timeout, func() (bool, error) {
+	_, err = cluster.Wait(ctx, timeout, func() (bool, error) {
 		applications, err := client.Applications(ctx, cluster.ListOptions{Namespace: r.Namespace})
 		if err != nil {
 			return true, err
@@ -65,7 +64,7 @@ func (r *run) awaitLeaving(
 		if hasFailed || remaining.Leaving.Cause() == "" {
 			return true, err
 		}
-		r.Progress(rootapp.Waiting+remaining.Leaving.Cause(), 0, 0)
+		r.Progress(synced.Waiting+remaining.Leaving.Cause(), 0, 0)
 		return false, err
 	})
 	return remaining, err

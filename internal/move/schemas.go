@@ -11,10 +11,9 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/catalog"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -148,7 +147,7 @@ func (p *publication) apply(ctx context.Context) error {
 	if p.request.DryRun == cluster.DryRunClient {
 		return nil
 	}
-	options := cluster.WriteOptions{Manager: steps.Manager, DryRun: p.request.DryRun == cluster.DryRunServer}
+	options := cluster.WriteOptions{Manager: cluster.FieldManager, DryRun: p.request.DryRun == cluster.DryRunServer}
 	for i, object := range changes.Apply {
 		p.Progress("applying ConfigMaps", i, len(changes.Apply))
 		tree, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(object) // a built-in type always converts

@@ -6,11 +6,10 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
 // SuspendResult is the output of SuspendController.
@@ -33,7 +32,7 @@ func SuspendController(ctx context.Context, deps Deps, timeout time.Duration) (S
 	}
 	var paused []string
 	idle := !controller.Is(controllerstatus.Running)
-	_, err = steps.Wait(ctx, timeout, func() (bool, error) {
+	_, err = cluster.Wait(ctx, timeout, func() (bool, error) {
 		deps.Progress("waiting for apl-controller", 0, 0)
 		if controller.Is(controllerstatus.Running) {
 			saved, err := controllerstatus.Load(ctx, client, controller.Namespace)

@@ -7,18 +7,17 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -54,7 +53,7 @@ func SuspendApp(ctx context.Context, deps Deps, name string, suspension pause.Su
 	}
 
 	deps.Progress("waiting for Argo CD to finish queued work", 0, 0)
-	if err := steps.Sleep(ctx, pause.Settle); err != nil {
+	if err := cluster.Sleep(ctx, pause.Settle); err != nil {
 		return id, err
 	}
 	live, err = liveapps.Get(ctx, client, deps.Namespace, live.Name())
@@ -97,10 +96,10 @@ func ResumeApp(ctx context.Context, deps Deps, request ResumeRequest) (ResumeRes
 	_, result.WasSuspended = pause.SuspensionOf(live)
 	var next *pause.Mark
 	if _, moved := live.InNewForm(); result.WasSuspended && moved && !live.Deleting() {
-		push := rootapp.Push{Cluster: client, Namespace: deps.Namespace, RootApp: request.RootApp}
-		if err := rootapp.AwaitApplied(ctx, push, live.Name(), request.Timeout, deps.Progress); err != nil {
+		push := synced.Push{Cluster: client, Namespace: deps.Namespace, RootApp: request.RootApp}
+		if err := synced.AwaitApplied(ctx, push, live.Name(), request.Timeout, deps.Progress); err != nil {
 			return result, fmt.Errorf("%s stays suspended, as it could sync new values on its old chart: %w; to resume it anyway: kubectl annotate %s %s- %s-",
-				id, err, steps.Application(deps.Namespace, live.Name()), argocd.SkipReconcile, argocd.Suspended)
+				id, err, cluster.KubectlArguments(deps.Namespace, live.Name()), argocd.SkipReconcile, argocd.Suspended)
 		}
 		live, err = client.Application(ctx, deps.Namespace, live.Name())
 		if err != nil {

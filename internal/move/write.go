@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/livefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 )
@@ -183,7 +183,7 @@ func (w Write) Classify(files int, result commit.Result, err error) (Written, er
 // WaitError is returned if the commit is pushed, but Argo CD was not seen to sync it.
 type WaitError struct{ error }
 
-// Unwrap returns the cause, such as rootapp.ErrTimeout.
+// Unwrap returns the cause, such as synced.ErrTimeout.
 func (e WaitError) Unwrap() error { return e.error }
 
 // await waits for the named Applications if the run has pushed and Write.Wait is set. It sets written.Synced.
@@ -201,7 +201,7 @@ func (r *run) awaitChange(ctx context.Context, written *Written, awaited Awaited
 		return WaitError{err}
 	}
 	deadline := r.Now().Add(r.write.Timeout)
-	push := rootapp.Push{Cluster: client, Repo: r.repo, Namespace: r.Namespace, RootApp: awaited.RootApp, Commit: written.Pushed.Commit}
+	push := synced.Push{Cluster: client, Repo: r.repo, Namespace: r.Namespace, RootApp: awaited.RootApp, Commit: written.Pushed.Commit}
 	err = r.awaitRemovals(ctx, client, push, awaited, deadline)
 	if awaited.Look != nil && !NamesKeptFields(err) {
 		err = r.confirm(ctx, client, awaited.Look, written, err, deadline.Sub(r.Now()))

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -59,7 +59,7 @@ func isOperatorsSource(f finding.Finding, a *argocd.Application) bool {
 	if f.Rule != check.RuleShape || f.Path != sourcePath || !a.HasSources() {
 		return false
 	}
-	return slices.ContainsFunc(a.SourceOwners(), func(m argocd.Manager) bool { return m.Name == operator.Manager })
+	return slices.ContainsFunc(a.SourceOwners(), func(m argocd.Manager) bool { return m.Name == liveapps.OperatorManager })
 }
 
 // sameCheckedSpec reports whether a and b agree in every spec field that a rule reads. Keep the list in sync with

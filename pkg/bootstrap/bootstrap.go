@@ -10,15 +10,14 @@ import (
 	"context"
 	"errors"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/preflight"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 )
 
 // Manager is the field manager used for server-side apply.
-const Manager = steps.Manager
+const Manager = cluster.FieldManager
 
 // Cluster reads and applies objects of any kind. Its errors are those of package cluster.
 type Cluster interface {

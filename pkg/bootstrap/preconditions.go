@@ -7,12 +7,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/preflight"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
-	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 )
 
 // checkPreconditions adds findings for anything that blocks the plan or would interfere with its result.
@@ -67,7 +67,7 @@ func shareFile(d, folder argocd.Directory, files []string) bool {
 // operator adds findings if apl-operator would revert the plan. For each folder in its checkout, apl-operator reapplies
 // the gitops Application with auto-sync enabled, so manual sync would not last.
 func (p *Plan) operator() {
-	o := operator.Check(p.in.Facts.Operator, p.in.Applications...)
+	o := liveapps.CheckOperator(p.in.Facts.Operator, p.in.Applications...)
 	writes := slices.ContainsFunc(p.Objects, func(o Object) bool { return o.app != nil && o.pending() })
 	if !writes || !o.Active {
 		return

@@ -6,9 +6,9 @@ import (
 	"errors"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/bootstrap"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
 // testStillAutomated holds that automation which does not go is told: of an Application that was restored, nobody is recorded as who

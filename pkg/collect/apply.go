@@ -7,9 +7,8 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/submission"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -71,7 +70,7 @@ func (s *Submission) mark(ctx context.Context, c Cluster, commit string) error {
 	read.Collected = commit
 	object := read.ConfigMap()
 	object.Name, object.UID, object.ResourceVersion = s.live.Name, s.live.UID, s.live.ResourceVersion
-	_, _, err := c.ApplyConfigMap(ctx, object, cluster.WriteOptions{Manager: steps.Manager})
+	_, _, err := c.ApplyConfigMap(ctx, object, cluster.WriteOptions{Manager: cluster.FieldManager})
 	switch {
 	case errors.Is(err, cluster.ErrChanged):
 		return s.rebase(ctx, c)
@@ -106,7 +105,7 @@ func (s *Submission) rebase(ctx context.Context, c Cluster) error {
 		read.Base = submission.Digest(s.text)
 		object := read.ConfigMap()
 		object.Name, object.UID, object.ResourceVersion = live.Name, live.UID, live.ResourceVersion
-		if _, _, err = c.ApplyConfigMap(ctx, object, cluster.WriteOptions{Manager: steps.Manager}); err == nil {
+		if _, _, err = c.ApplyConfigMap(ctx, object, cluster.WriteOptions{Manager: cluster.FieldManager}); err == nil {
 			break
 		}
 		if !errors.Is(err, cluster.ErrChanged) {

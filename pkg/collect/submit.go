@@ -8,11 +8,10 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/submission"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -118,7 +117,7 @@ func Submit(ctx context.Context, inbox Inbox, r Request) (*Receipt, error) {
 	if before != nil && before.Collected == "" && !r.Replace && (s.By == "" || before.By != s.By) {
 		return out, ErrWaiting
 	}
-	_, _, err = inbox.ApplyConfigMap(ctx, out.sent, cluster.WriteOptions{Manager: steps.Manager})
+	_, _, err = inbox.ApplyConfigMap(ctx, out.sent, cluster.WriteOptions{Manager: cluster.FieldManager})
 	return out, withDenialMessage(err)
 }
 
@@ -159,7 +158,7 @@ func baseOf(before *submission.Submission, id app.ID, by string) string {
 
 // dryRun has the server validate the submission, and determines whether the webhook is active.
 func (r *Receipt) dryRun(ctx context.Context, inbox Inbox) error {
-	dry := cluster.WriteOptions{Manager: steps.Manager, DryRun: true}
+	dry := cluster.WriteOptions{Manager: cluster.FieldManager, DryRun: true}
 	_, warnings, err := inbox.ApplyConfigMap(ctx, r.sent, dry)
 	for _, w := range warnings {
 		r.Findings = append(r.Findings, parseViolation(w, finding.Warning))
@@ -196,7 +195,7 @@ func withDenialMessage(err error) error {
 func (r *Receipt) probe(ctx context.Context, inbox Inbox) error {
 	object := r.sent.DeepCopy()
 	object.Data[submission.ProbeKey] = ""
-	_, _, err := inbox.ApplyConfigMap(ctx, object, cluster.WriteOptions{Manager: steps.Manager, DryRun: true})
+	_, _, err := inbox.ApplyConfigMap(ctx, object, cluster.WriteOptions{Manager: cluster.FieldManager, DryRun: true})
 	var denial *cluster.DenialError
 	switch {
 	case errors.As(err, &denial) && denial.Webhook == submission.Webhook:

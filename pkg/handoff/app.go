@@ -6,12 +6,11 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/preflight"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 )
 
 // sourceField is the field with an Application's inline values. The value files in git replace them.
@@ -87,7 +86,7 @@ func (p *Plan) checkOperator(ctx context.Context) error {
 	if !slices.ContainsFunc(p.Managers, func(m preflight.Writer) bool { return m.Name == preflight.OperatorManager }) {
 		return nil
 	}
-	o, err := operator.Read(ctx, p.in, p.options.Namespace)
+	o, err := liveapps.ReadOperator(ctx, p.in, p.options.Namespace)
 	if err != nil {
 		return err
 	}

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 )
 
 // Names from Ichor's cluster API, ichor.maesh.dev/v1alpha1.

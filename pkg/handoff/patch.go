@@ -3,7 +3,7 @@ package handoff
 import (
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 )
 
 // change sets or removes one field.

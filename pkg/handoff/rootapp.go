@@ -6,12 +6,11 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/preflight"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
-	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 )
 
 const applications = "applications.argoproj.io"
@@ -71,7 +70,7 @@ func checkRootApp(ctx context.Context, p *Plan) error {
 			p.Findings = append(p.Findings, f)
 		}
 	}
-	o, err := operator.Read(ctx, p.in, p.options.Namespace)
+	o, err := liveapps.ReadOperator(ctx, p.in, p.options.Namespace)
 	if class, _ := root.Class(); err == nil && o.Running() && class == argocd.GitOps {
 		p.add(finding.Info, RuleOperator, o.Message("would revert an undo within five minutes"), "")
 	}

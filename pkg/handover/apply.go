@@ -7,9 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -104,8 +103,8 @@ func (p *Plan) advance(ctx context.Context, a *App, last StepName, onStep func(a
 		}
 		return &a.pending[0], p.checkOperator(ctx)
 	}
-	return steps.Runner[StepName]{Next: next, Done: func(s step) { p.markDone(a, s, onStep) },
-		Object: steps.Application(p.in.Namespace, a.Application), Unfinished: ErrNotDone}.Run(ctx)
+	return cluster.StepRunner[StepName]{Next: next, Done: func(s step) { p.markDone(a, s, onStep) },
+		Object: cluster.KubectlArguments(p.in.Namespace, a.Application), Unfinished: ErrNotDone}.Run(ctx)
 }
 
 // markDone records a completed step at once, so that the plan shows it even if the next read fails.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 )
 
@@ -37,7 +37,7 @@ func (p *Plan) await(ctx context.Context, onStep func(a *App, s Step)) error {
 		if p.options.Progress != nil {
 			p.options.Progress(stage, total-left, total)
 		}
-		if err := steps.Sleep(ctx, min(p.options.Poll, max(deadline.Sub(p.options.Now()), 0))); err != nil {
+		if err := cluster.Sleep(ctx, min(p.options.Poll, max(deadline.Sub(p.options.Now()), 0))); err != nil {
 			return err
 		}
 	}

@@ -5,14 +5,14 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // checkOperator adds a finding and returns ErrRefused if apl-operator may be running, judging by its Deployment. The
 // operator periodically restores auto-sync on the old Applications, which then reclaim the objects from the new ones.
 func (p *Plan) checkOperator(ctx context.Context) error {
-	o, err := operator.Read(ctx, p.in.Cluster, p.in.Namespace)
+	o, err := liveapps.ReadOperator(ctx, p.in.Cluster, p.in.Namespace)
 	if err != nil {
 		return err
 	}

@@ -6,19 +6,18 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
 // step is a handover step in the form that package steps runs. The Adopt step has no Write, because it only waits.
-type step = steps.Step[StepName]
+type step = cluster.Step[StepName]
 
 // pendingSteps returns the remaining steps for an app. Run only the first, then read the cluster again.
 func (p *Plan) pendingSteps(a *App) (list []step) {
-	add := func(name StepName, text string, write steps.Write) {
+	add := func(name StepName, text string, write cluster.Write) {
 		list = append(list, step{Name: name, Text: text, Write: write})
 	}
 	var unprotected []*Object
@@ -32,7 +31,7 @@ func (p *Plan) pendingSteps(a *App) (list []step) {
 	}
 	policy := kubefields.NestedMap(a.live.Object(), "spec", "syncPolicy")
 	if automated := policy["automated"]; automated != nil { // even with enabled: false, which older Argo CD ignores
-		add(Hold, "remove spec.syncPolicy.automated", steps.Patch(p.in.Cluster, a.live,
+		add(Hold, "remove spec.syncPolicy.automated", cluster.PatchApplication(p.in.Cluster, a.live,
 			cluster.Test(automated, "spec", "syncPolicy", "automated"), cluster.Remove("spec", "syncPolicy", "automated")))
 	}
 	if text := a.waitCondition(); text != "" {
@@ -64,7 +63,7 @@ func (a *App) waitCondition() string {
 }
 
 // dropFinalizers removes the cascade finalizers. It tests the whole syncPolicy, so it fails if auto-sync is back on.
-func (p *Plan) dropFinalizers(live *argocd.Application, policy map[string]any) steps.Write {
+func (p *Plan) dropFinalizers(live *argocd.Application, policy map[string]any) cluster.Write {
 	var operations []cluster.Operation
 	if policy != nil {
 		operations = append(operations, cluster.Test(policy, "spec", "syncPolicy"))
@@ -77,12 +76,12 @@ func (p *Plan) dropFinalizers(live *argocd.Application, policy map[string]any) s
 	} else {
 		operations = append(operations, cluster.Add(left, "metadata", "finalizers"))
 	}
-	return steps.Patch(p.in.Cluster, live, operations...)
+	return cluster.PatchApplication(p.in.Cluster, live, operations...)
 }
 
 // mark returns a write that sets Prune=false,Delete=false on the objects. Each patch tests the whole annotations map,
 // because the sync options annotation may be absent.
-func (p *Plan) mark(objects []*Object) steps.Write {
+func (p *Plan) mark(objects []*Object) cluster.Write {
 	return func(ctx context.Context, options cluster.WriteOptions) error {
 		for _, o := range objects {
 			operations := []cluster.Operation{cluster.Test(o.meta.UID, "metadata", "uid")}

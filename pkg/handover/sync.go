@@ -7,9 +7,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
 // syncer requests syncs of the Applications that adopt the objects. With ServerSideDiff=true, Argo CD's diff ignores
@@ -38,7 +37,7 @@ func (s *syncer) request(ctx context.Context, old []*App) (stage string, err err
 		case err != nil, live.Syncing():
 		case !live.Compared(), slices.ContainsFunc(waiting[name], func(o *Object) bool { return o.listed == nil }):
 			stage = "waiting for Argo CD to read the commit"
-			err = s.once(ctx, s.refreshed, live, steps.Annotate(live, "argocd.argoproj.io/refresh", "normal"))
+			err = s.once(ctx, s.refreshed, live, cluster.Annotate(live, "argocd.argoproj.io/refresh", "normal"))
 		case s.synced[name] && slices.Contains([]string{"Failed", "Error"}, live.Reported().Phase):
 			return "", fmt.Errorf("%w; nothing was deleted: the sync of %s failed", ErrNotAdopted, name)
 		default:
@@ -58,7 +57,7 @@ func (s *syncer) once(ctx context.Context, done map[string]bool, live *argocd.Ap
 		return nil
 	}
 	unchanged := cluster.Test(live.ResourceVersion(), "metadata", "resourceVersion")
-	err := steps.Patch(s.in.Cluster, live, unchanged, op)(ctx, cluster.WriteOptions{Manager: steps.Manager})
+	err := cluster.PatchApplication(s.in.Cluster, live, unchanged, op)(ctx, cluster.WriteOptions{Manager: cluster.FieldManager})
 	done[live.Name()] = err == nil
 	return err
 }
@@ -76,7 +75,7 @@ func syncOperation(live *argocd.Application, objects []*Object) cluster.Operatio
 		return slices.Contains([]string{"RespectIgnoreDifferences=true", "ApplyOutOfSyncOnly=true", "Replace=true", "Force=true"}, option)
 	})
 	return cluster.Add(map[string]any{
-		"initiatedBy": map[string]any{"username": steps.Manager},
+		"initiatedBy": map[string]any{"username": cluster.FieldManager},
 		"sync":        map[string]any{"resources": resources, "syncOptions": options},
 	}, "operation")
 }

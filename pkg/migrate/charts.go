@@ -4,8 +4,8 @@ import (
 	"context"
 	"errors"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/live"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
-	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 )
 
 // Rule IDs for an app's chart. If a check needs a chart that cannot be loaded, the finding is always an error, so that

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/release"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
@@ -103,7 +103,7 @@ func (d *decision) run(ctx context.Context) error {
 		// Do not warn about spec.source while a running apl-operator keeps it current. The reconcile and rollback
 		// commands read it.
 		current := applied.OperatorOwns(d.source) && (d.applied != nil || d.source.HasManagedFields()) &&
-			(d.in.Cluster == nil || operator.Check(d.in.Cluster.Operator).Active)
+			(d.in.Cluster == nil || liveapps.CheckOperator(d.in.Cluster.Operator).Active)
 		for _, f := range d.source.LiveValues().Warnings {
 			if f.Rule != argocd.RuleDeadSource || !current {
 				d.add(f)

@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/live"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/preflight"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
@@ -19,8 +21,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/live"
-	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
 )
 
@@ -149,7 +149,7 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	p.warnOfHelm(plan, decisions)
 	for _, decided := range decisions {
 		plan.Apps = append(plan.Apps, decided.App)
-		if operator.Is(decided.id) && p.named[decided.source] {
+		if liveapps.IsOperator(decided.id) && p.named[decided.source] {
 			plan.Findings = slices.Insert(plan.Findings, 0, finding.Finding{
 				Rule: "operator-moved", Severity: finding.Warning, App: decided.App.App,
 				Message: "migrating apl-operator stops its self-upgrades, which patch spec.source",

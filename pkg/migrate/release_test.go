@@ -9,8 +9,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 )
 
@@ -23,7 +23,7 @@ func (r releases) HelmRelease(_ context.Context, id app.ID) (cluster.HelmRelease
 
 var errGone = errors.New("connection refused")
 
-// TestHelmRelease is case B13 from what a cluster answers to what is written; how a cluster answers is pkg/cluster's to test.
+// TestHelmRelease is case B13 from what a cluster answers to what is written; how a cluster answers is internal/cluster's to test.
 func TestHelmRelease(t *testing.T) {
 	held := func(version, config string) cluster.HelmRelease {
 		return cluster.HelmRelease{Secret: "sh.helm.release.v1.web.v3", Revision: 3, Chart: "web", ChartVersion: version, Config: []byte(config)}

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
@@ -97,7 +97,7 @@ func (p *planner) skipReason(a *argocd.Application, id app.ID, idErr error) stri
 		return "does not match the selector"
 	case idErr != nil:
 		return ""
-	case operator.Is(id) && !named:
+	case liveapps.IsOperator(id) && !named:
 		return "operator: it upgrades itself through spec.source; name it to migrate it"
 	case slices.Contains(p.gitHost, id) && !named && !p.hasMoved(a, id) && (p.withArtifacts || !p.isArtifacts(id)):
 		return "git host: it serves the values repo, so Argo CD must be able to restore it without git; name it to migrate it"

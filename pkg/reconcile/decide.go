@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/release"
@@ -77,7 +77,7 @@ func (d *decision) decide(ctx context.Context) error {
 	switch {
 	case !listed && d.applied == nil:
 		return nil // warnOfOrphans reports it
-	case operator.Is(d.id), app.IsTeam(d.id.Namespace), d.inlineArtifacts() && !d.withArtifacts:
+	case liveapps.IsOperator(d.id), app.IsTeam(d.id.Namespace), d.inlineArtifacts() && !d.withArtifacts:
 		return nil
 	case excluded:
 		d.Action, d.Reason = Skipped, "excluded by "+layout.ConfigFile+": "+reason

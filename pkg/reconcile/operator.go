@@ -5,7 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/preflight"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/release"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
@@ -13,7 +14,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
-	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 )
 
 // releases returns the releases to plan, sorted by ID.
@@ -75,7 +75,7 @@ func (p *planner) checkOperator() {
 	}
 	const unchecked = ": spec.source may be older than git, so no values or charts are updated"
 	f := finding.Finding{Severity: finding.Warning, Next: "take the values from helmfile, with --helmfile DIR"}
-	switch state := operator.Check(*p.applied.Operator); {
+	switch state := liveapps.CheckOperator(*p.applied.Operator); {
 	case state.Unknown != "":
 		f.Rule, f.Message = preflight.RuleOperatorBlind, state.Message("")
 		f.Next = "check that it runs; if not, " + f.Next

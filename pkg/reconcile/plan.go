@@ -9,7 +9,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
@@ -274,7 +274,7 @@ func platformVersion(settings []byte, needed bool) (string, error) {
 // warnOfOrphans warns about Application files of platform apps that have no release in the registry.
 func (p *planner) warnOfOrphans() {
 	for id, file := range p.files {
-		if _, known := p.in.Registry.Get(id); known || operator.Is(id) || p.applied != nil {
+		if _, known := p.in.Registry.Get(id); known || liveapps.IsOperator(id) || p.applied != nil {
 			continue
 		}
 		p.plan.Findings = append(p.plan.Findings, finding.Finding{Rule: ruleOrphan, Severity: finding.Warning, App: id.String(), File: file.path,

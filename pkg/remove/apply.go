@@ -7,14 +7,13 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-type step = steps.Step[StepName]
+type step = cluster.Step[StepName]
 
 // Carry applies the plan and waits for the Application to disappear, at most for the timeout. With a timeout of 0, it
 // checks once and does not wait. If onStep is not nil, it is called after each completed step.
@@ -85,7 +84,7 @@ func (p *Plan) unchanged(now *argocd.Application) bool {
 // serverDryRun sends each write as a server-side dry run against the current state.
 func (p *Plan) serverDryRun(ctx context.Context) error {
 	if operations, _ := p.prepare(p.live); len(operations) > 0 {
-		prepare := step{Name: Prepare, Write: steps.Patch(p.in.Cluster, p.live, operations...)}
+		prepare := step{Name: Prepare, Write: cluster.PatchApplication(p.in.Cluster, p.live, operations...)}
 		if err := prepare.Do(ctx, true); err != nil {
 			return err
 		}
@@ -120,8 +119,8 @@ func (p *Plan) delete(ctx context.Context, dryRun bool, done func(StepName)) err
 		}
 		return p.deleteStep(live), nil
 	}
-	return steps.Runner[StepName]{Next: next, Done: func(s step) { last = s.Name; done(last) }, DryRun: dryRun,
-		Object: steps.Application(p.in.Namespace, p.name)}.Run(ctx)
+	return cluster.StepRunner[StepName]{Next: next, Done: func(s step) { last = s.Name; done(last) }, DryRun: dryRun,
+		Object: cluster.KubectlArguments(p.in.Namespace, p.name)}.Run(ctx)
 }
 
 func (p *Plan) deleteStep(live *argocd.Application) *step {
@@ -134,7 +133,7 @@ func (p *Plan) deleteStep(live *argocd.Application) *step {
 }
 
 // patch returns a write that fails if the Application changed since it was read. On success it updates p.live.
-func (p *Plan) patch(live *argocd.Application, operations []cluster.Operation) steps.Write {
+func (p *Plan) patch(live *argocd.Application, operations []cluster.Operation) cluster.Write {
 	operations = slices.Insert(operations, 0, cluster.Test(live.UID(), "metadata", "uid"),
 		cluster.Test(live.ResourceVersion(), "metadata", "resourceVersion"))
 	return func(ctx context.Context, options cluster.WriteOptions) error {

@@ -7,10 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -154,7 +153,7 @@ func (p *Plan) checkParents(ctx context.Context, severity finding.Severity) erro
 // checkOperator adds a finding if apl-operator is active. The operator applies the Applications of all installed
 // releases about every five minutes.
 func (p *Plan) checkOperator(ctx context.Context, severity finding.Severity, gated bool) error {
-	o, err := operator.Read(ctx, p.in.Cluster, p.in.Namespace)
+	o, err := liveapps.ReadOperator(ctx, p.in.Cluster, p.in.Namespace)
 	if err != nil || !o.Active {
 		return err
 	}
@@ -176,7 +175,7 @@ func (p *Plan) checkOperator(ctx context.Context, severity finding.Severity, gat
 // checkFieldManagers warns about unknown field managers of the spec, such as a pipeline. Such a tool may recreate the
 // Application.
 func (p *Plan) checkFieldManagers() {
-	known := []string{steps.Manager, "apl-operator", argocd.FieldManager, "argocd-application-controller", "argocd-server", "kubectl-edit", "kubectl-patch"}
+	known := []string{cluster.FieldManager, "apl-operator", argocd.FieldManager, "argocd-application-controller", "argocd-server", "kubectl-edit", "kubectl-patch"}
 	var names []string
 	for _, m := range p.live.FieldManagers("spec") {
 		if !slices.Contains(known, m.Name) && !slices.Contains(names, m.Name) {

@@ -4,9 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
 // prepare returns the patch that must precede the deletion, and its description. Both are empty if none is needed.
@@ -27,7 +26,7 @@ func (p *Plan) prepare(live *argocd.Application) (operations []cluster.Operation
 	if value := live.Annotation(argocd.SyncOptionsAnnotation); live.Protected() {
 		texts = append(texts, "remove the protection")
 		rest := strings.Join(slices.DeleteFunc(live.SyncOptions(), isProtectionOption), ",")
-		operations = steps.Replace("annotations", argocd.SyncOptionsAnnotation, value, rest)
+		operations = cluster.ReplaceMetadata("annotations", argocd.SyncOptionsAnnotation, value, rest)
 	}
 	if len(cascading) == 0 {
 		texts = append(texts, "add the resources finalizer")

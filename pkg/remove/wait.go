@@ -8,11 +8,10 @@ import (
 	"strings"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/artifact"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -28,7 +27,7 @@ const maxChecked = 200
 
 // wait polls until the Application is gone or the timeout expires.
 func (p *Plan) wait(ctx context.Context, timeout time.Duration, onStep func(Step)) error {
-	gone, err := steps.Wait(ctx, timeout, func() (bool, error) {
+	gone, err := cluster.Wait(ctx, timeout, func() (bool, error) {
 		live, err := liveapps.Get(ctx, p.in.Cluster, p.in.Namespace, p.name)
 		switch {
 		case err != nil:

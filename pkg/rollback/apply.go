@@ -7,11 +7,10 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -114,7 +113,7 @@ func (p *Plan) restore(ctx context.Context, a *App, onStep func(a *App, s Step))
 		done = append(done, *s)
 		onStep(a, *s)
 	}
-	runner := steps.Runner[StepName]{Next: next, Done: record, Object: steps.Application(p.in.Namespace, a.Application), Unfinished: ErrNotDone}
+	runner := cluster.StepRunner[StepName]{Next: next, Done: record, Object: cluster.KubectlArguments(p.in.Namespace, a.Application), Unfinished: ErrNotDone}
 	if err := runner.Run(ctx); err != nil {
 		return err
 	}
@@ -135,7 +134,7 @@ func (p *Plan) setNext() {
 	case p.in.Repo == nil:
 		p.Next = []string{"remove the apps' files from git and push, or the root app will reapply them",
 			"refresh " + p.RootApp + ", and wait until its status.sync.revisions has that commit: kubectl annotate " +
-				steps.Application(p.in.Namespace, p.RootApp) + " argocd.argoproj.io/refresh=normal --overwrite"}
+				cluster.KubectlArguments(p.in.Namespace, p.RootApp) + " argocd.argoproj.io/refresh=normal --overwrite"}
 	case p.Commit != "":
 		p.Next = []string{"push the commit, " + byPush}
 	case p.options.WorkTree && len(p.changes) > 0:

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -39,7 +38,7 @@ func (p *Plan) checkPreconditions(ctx context.Context, a *App) error {
 	if !inGit || !p.operatorManages(root) {
 		return nil
 	}
-	o, err := operator.Read(ctx, p.in.Cluster, p.in.Namespace)
+	o, err := liveapps.ReadOperator(ctx, p.in.Cluster, p.in.Namespace)
 	message := o.Message("would restore auto-sync on " + p.RootApp + ", undoing the rollback")
 	next := "pass --push, which needs no pause; or pause it until the file removal is pushed: " + o.Pause
 	switch {

@@ -10,28 +10,27 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-type step = steps.Step[StepName]
+type step = cluster.Step[StepName]
 
 // pending returns the remaining steps for a live Application. Run only the first, then read the Application again.
 func (t target) pending(live *argocd.Application, labelKey string) (list []step) {
-	add := func(name StepName, text string, write steps.Write) {
+	add := func(name StepName, text string, write cluster.Write) {
 		list = append(list, step{Name: name, Text: text, Write: write})
 	}
 	annotations, label, by := t.tracked(live, labelKey)
 	isTracked := len(annotations) > 0 || label != ""
 	if isTracked && !live.Protected() {
-		add(Protect, "set "+live.Protection()+" to prevent pruning", steps.Patch(t.cluster, live, t.protect(live)...))
+		add(Protect, "set "+live.Protection()+" to prevent pruning", cluster.PatchApplication(t.cluster, live, t.protect(live)...))
 	}
 	if disown := t.disown(live); isTracked || lastAppliedIsMigrated(live) || len(disown) > 0 {
 		operations := append(t.release(live, annotations, label, labelKey), disown...)
-		add(Release, releaseText(annotations, label, labelKey, by, live), steps.Patch(t.cluster, live, operations...))
+		add(Release, releaseText(annotations, label, labelKey, by, live), cluster.PatchApplication(t.cluster, live, operations...))
 	}
 	if !t.hasBackupFields(live) || !t.ownsSource(live) {
 		add(Inline, "restore spec.source as field manager "+t.owner.Name, t.inline(live, t.protected))
@@ -41,10 +40,10 @@ func (t target) pending(live *argocd.Application, labelKey string) (list []step)
 	if toInline {
 		// apl-webhook admits the switch only if the same patch sets this annotation. The last step removes it again, so that
 		// it permits no later change.
-		operations = append(operations, steps.Annotate(live, argocd.AllowInlineAnnotation, inlineReason))
+		operations = append(operations, cluster.Annotate(live, argocd.AllowInlineAnnotation, inlineReason))
 	}
 	if len(operations) > 0 {
-		add(Switch, text, steps.Patch(t.cluster, live, operations...))
+		add(Switch, text, cluster.PatchApplication(t.cluster, live, operations...))
 	}
 	is, was := live.Annotation(argocd.SyncOptionsAnnotation), t.app.Annotation(argocd.SyncOptionsAnnotation)
 	switch allowed := toInline || live.Annotation(argocd.AllowInlineAnnotation) != ""; {
@@ -61,7 +60,7 @@ func (t target) protect(live *argocd.Application) (operations []cluster.Operatio
 	if annotations := annotationsOf(live.Object()); annotations != nil {
 		operations = append(operations, cluster.Test(annotations, "metadata", "annotations"))
 	}
-	return append(operations, steps.Annotate(live, argocd.SyncOptionsAnnotation, live.Protection()))
+	return append(operations, cluster.Annotate(live, argocd.SyncOptionsAnnotation, live.Protection()))
 }
 
 // release returns a patch that removes the tracking annotations and label. The patch first tests that Prune=false and
@@ -75,12 +74,12 @@ func (t target) release(live *argocd.Application, annotations []string, label, l
 		annotations = append(slices.Clone(annotations), argocd.LastApplied)
 	}
 	for _, key := range annotations {
-		operations = append(operations, steps.Replace("annotations", key, live.Annotation(key), "")...)
+		operations = append(operations, cluster.ReplaceMetadata("annotations", key, live.Annotation(key), "")...)
 	}
 	if label == "" {
 		return operations
 	}
-	return append(operations, steps.Replace("labels", labelKey, label, t.app.Label(labelKey))...)
+	return append(operations, cluster.ReplaceMetadata("labels", labelKey, label, t.app.Label(labelKey))...)
 }
 
 // disown removes the status and operation fields from the managedFields entry of the original field manager. Otherwise
@@ -151,11 +150,11 @@ func covers(got, want any) bool {
 }
 
 // inline writes the tree as the original field manager. It uses server-side apply if that manager did, or else a patch.
-func (t target) inline(live *argocd.Application, tree map[string]any) steps.Write {
+func (t target) inline(live *argocd.Application, tree map[string]any) cluster.Write {
 	return func(ctx context.Context, options cluster.WriteOptions) error {
 		options.Manager = t.owner.Name
 		if t.owner.Operation != operationApply {
-			return steps.Patch(t.cluster, live, t.additions(live, tree)...)(ctx, options)
+			return cluster.PatchApplication(t.cluster, live, t.additions(live, tree)...)(ctx, options)
 		}
 		_, err := t.apply(ctx, live, tree, options.DryRun)
 		return err
@@ -255,12 +254,12 @@ func (t target) dropMigrationManagers(live *argocd.Application) (operations []cl
 
 // unprotect restores the backup's sync options and removes the allow-inline annotation. It first applies the backup as
 // the original manager, and falls back to a patch if another manager also owns the sync options annotation.
-func (t target) unprotect(live *argocd.Application) steps.Write {
+func (t target) unprotect(live *argocd.Application) cluster.Write {
 	is, was := live.Annotation(argocd.SyncOptionsAnnotation), t.app.Annotation(argocd.SyncOptionsAnnotation)
 	return func(ctx context.Context, options cluster.WriteOptions) error {
 		var operations []cluster.Operation
 		if reason := live.Annotation(argocd.AllowInlineAnnotation); reason != "" {
-			operations = steps.Replace("annotations", argocd.AllowInlineAnnotation, reason, "")
+			operations = cluster.ReplaceMetadata("annotations", argocd.AllowInlineAnnotation, reason, "")
 		}
 		left := is != was
 		if left && t.owner.Operation == operationApply {
@@ -271,13 +270,13 @@ func (t target) unprotect(live *argocd.Application) steps.Write {
 			left = after.Annotation(argocd.SyncOptionsAnnotation) != was
 		}
 		if left {
-			operations = append(operations, steps.Replace("annotations", argocd.SyncOptionsAnnotation, is, was)...)
+			operations = append(operations, cluster.ReplaceMetadata("annotations", argocd.SyncOptionsAnnotation, is, was)...)
 		}
 		if len(operations) == 0 {
 			return nil
 		}
 		options.Manager = t.owner.Name
-		return steps.Patch(t.cluster, live, operations...)(ctx, options)
+		return cluster.PatchApplication(t.cluster, live, operations...)(ctx, options)
 	}
 }
 

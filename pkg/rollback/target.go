@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -71,7 +71,7 @@ func chooseOwner(e backup.Entry, live *argocd.Application, override string) (arg
 		recorded = e.Record.SourceOwners
 	}
 	for _, managers := range [][]argocd.Manager{recorded, e.Application.SourceOwners(), live.SourceOwners(), specOwners(live)} {
-		managers = slices.DeleteFunc(slices.Clone(managers), func(m argocd.Manager) bool { return m.Name == steps.Manager })
+		managers = slices.DeleteFunc(slices.Clone(managers), func(m argocd.Manager) bool { return m.Name == cluster.FieldManager })
 		slices.SortStableFunc(managers, func(a, b argocd.Manager) int { return cmp.Compare(rank(a), rank(b)) })
 		if len(managers) > 0 {
 			return managers[0], true
@@ -119,7 +119,7 @@ func (t target) ownsSource(live *argocd.Application) bool {
 func (t target) fromMigration(entry map[string]any) bool {
 	name := kubefields.NestedString(entry, "manager")
 	isOfSubresource := kubefields.NestedString(entry, "subresource") != ""
-	isArgoOrOurs := name == argocd.FieldManager || name == steps.Manager
+	isArgoOrOurs := name == argocd.FieldManager || name == cluster.FieldManager
 	if isOfSubresource || !isArgoOrOurs {
 		return false
 	}

@@ -9,7 +9,7 @@ import (
 	"github.com/Masterminds/semver/v3"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
@@ -21,7 +21,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-func (r *reporter) operatorActive() bool { return operator.Check(r.in.Operator).Active }
+func (r *reporter) operatorActive() bool { return liveapps.CheckOperator(r.in.Operator).Active }
 
 func (r *reporter) reconcileCommand() string {
 	return "kubectl apl reconcile --push --wait" + r.in.RepoFlags + r.rootFlag() + r.in.ClusterFlags

@@ -1,9 +1,9 @@
 package status
 
 import (
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/preflight"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 )
 
 // findings returns the findings about the platform: the controller, the operator, the root app, and skipped checks.
@@ -12,7 +12,7 @@ func (r *reporter) findings() []finding.Finding {
 	out = append(out, r.pausedFindings()...)
 	out = append(out, r.roundFindings()...)
 	out = append(out, r.rootFindings()...)
-	if o := operator.Check(r.in.Operator); o.Unknown != "" {
+	if o := liveapps.CheckOperator(r.in.Operator); o.Unknown != "" {
 		out = append(out, finding.Finding{Rule: RuleOperator, Severity: finding.Info, Message: o.Message("")})
 	}
 	if r.in.Repo == nil {

@@ -2,7 +2,7 @@ package status
 
 import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -20,7 +20,7 @@ func (r *reporter) roundFindings() (out []finding.Finding) {
 		round.Error = r.in.Controller.OperatorError
 	}
 	failing := finding.Finding{Rule: ruleOperatorFailing, Severity: finding.Warning,
-		Next: "kubectl logs deployment/apl-operator -n " + operator.Namespace + r.in.ClusterFlags}
+		Next: "kubectl logs deployment/apl-operator -n " + liveapps.Namespace + r.in.ClusterFlags}
 	switch version := r.undeployedVersion(); {
 	case round.Error != "":
 		failing.Message = "the last round of apl-operator failed: " + round.Error

@@ -5,23 +5,23 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/status"
 )
 
 func TestRoundsOfTheOperator(t *testing.T) {
 	for name, test := range map[string]struct {
-		round    operator.Round
+		round    liveapps.OperatorRound
 		replicas int32
 		says     string // "" for no finding
 		waiting  int
 	}{
-		"it has failed":                {operator.Round{Error: "no storage class"}, 1, "failed: no storage class", 1},
-		"it was paused after that":     {operator.Round{Error: "no storage class"}, 0, "is paused", 0},
-		"the right to read is missing": {operator.Round{Unknown: "forbidden"}, 1, "cannot tell whether the rounds", 0},
+		"it has failed":                {liveapps.OperatorRound{Error: "no storage class"}, 1, "failed: no storage class", 1},
+		"it was paused after that":     {liveapps.OperatorRound{Error: "no storage class"}, 0, "is paused", 0},
+		"the right to read is missing": {liveapps.OperatorRound{Unknown: "forbidden"}, 1, "cannot tell whether the rounds", 0},
 	} {
 		in := status.Input{Operator: cluster.Operator{Found: true, Replicas: test.replicas}, OperatorRound: test.round, Detector: secret.New()}
 		report, err := status.New(t.Context(), in)

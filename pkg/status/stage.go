@@ -3,7 +3,7 @@ package status
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
 )
@@ -45,7 +45,7 @@ func stageOf(e evidence) (stage Stage, by string) {
 	isInput := e.sourceInUse && applied.OperatorOwns(e.live)
 	switch {
 	case moved && source && !isInput:
-		if by = reverter(e.live); by != "" && by != operator.Manager {
+		if by = reverter(e.live); by != "" && by != liveapps.OperatorManager {
 			return Reverted, by
 		}
 		return Leftover, ""

@@ -7,14 +7,14 @@ import (
 	"context"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -112,7 +112,7 @@ type Input struct {
 	ArgoCD   cluster.ArgoCD
 	Operator cluster.Operator
 	// OperatorRound is the result of apl-operator's last round. It is zero if no cluster was read.
-	OperatorRound operator.Round
+	OperatorRound liveapps.OperatorRound
 	// Controller is the state of apl-controller, or nil if no cluster was read.
 	Controller *controllerstatus.Summary
 	// RootApp is the name of the root app, and Namespace is Argo CD's namespace.

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
@@ -14,7 +14,7 @@ import (
 
 // reverted reports whether apl-operator undoes the override leaf. If so, it also returns the override in the state Reverted.
 func (j *judge) reverted(leaf values.Leaf) (Override, bool) {
-	enforced, isReverted := operator.Reverts(j.ID, j.Managed.Values, leaf)
+	enforced, isReverted := liveapps.Reverts(j.ID, j.Managed.Values, leaf)
 	if !isReverted {
 		return Override{}, false
 	}
@@ -31,11 +31,11 @@ func (a App) omits(key values.Path) bool {
 	return slices.ContainsFunc(valuefile.OmittedKeys(a.Managed.Text()), func(other values.Path) bool { return slices.Equal(key, other) })
 }
 
-func whyReverted(e operator.Enforced) string {
+func whyReverted(e liveapps.Enforced) string {
 	return "in every round, apl-operator reverts this and " + e.Effect
 }
 
-func useSetting(e operator.Enforced) string {
+func useSetting(e liveapps.Enforced) string {
 	return "set " + e.Setting + " instead, or use the console"
 }
 
@@ -53,7 +53,7 @@ func (a App) NewlyReverted(before App, settings *config.Config, detector *secret
 	before.Custom = cmp.Or(before.Custom, &values.Document{})
 	j := a.newJudge(detector)
 	check := func(o Override, isNew bool) {
-		enforced, isReverted := operator.Reverts(a.ID, a.Managed.Values, o.Leaf)
+		enforced, isReverted := liveapps.Reverts(a.ID, a.Managed.Values, o.Leaf)
 		if !isReverted || !isNew {
 			return
 		}

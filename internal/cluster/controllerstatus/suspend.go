@@ -7,7 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 )
 
 // SuspendAnnotation suspends the controller while it is "true" on its ConfigMap. No chart owns that ConfigMap, so

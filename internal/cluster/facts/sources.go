@@ -4,8 +4,8 @@ import (
 	"context"
 	"errors"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
 // Flags is what the user has said of a cluster. Each field may be empty.

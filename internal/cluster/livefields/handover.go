@@ -10,12 +10,11 @@ import (
 
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/managedfields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
 // maxConflicts limits how often HandOver reads an object again because someone else has just changed it.
@@ -70,7 +69,7 @@ func (c removalCheck) handOver(ctx context.Context) (string, error) {
 			change = cluster.Add(left.movedToArgoCD(), "metadata", "managedFields")
 		}
 		isUnchanged := cluster.Test(kubefields.NestedString(left.live, "metadata", "resourceVersion"), "metadata", "resourceVersion")
-		_, err = c.cluster.PatchObject(ctx, left.live, []cluster.Operation{isUnchanged, change}, cluster.WriteOptions{Manager: steps.Manager})
+		_, err = c.cluster.PatchObject(ctx, left.live, []cluster.Operation{isUnchanged, change}, cluster.WriteOptions{Manager: cluster.FieldManager})
 		isStale := errors.Is(err, cluster.ErrChanged) || errors.Is(err, cluster.ErrNotFound)
 		if !isStale || conflicts == maxConflicts {
 			return left.String(), err
@@ -118,11 +117,11 @@ func endTakeover(ctx context.Context, client *cluster.Client, a *argocd.Applicat
 		IsOpen bool `json:"open"`
 	}
 	_ = json.Unmarshal([]byte(text), &record) // A damaged record claims nothing.
-	patch := steps.Replace("annotations", argocd.TakenOver, text, "")
+	patch := cluster.ReplaceMetadata("annotations", argocd.TakenOver, text, "")
 	if record.IsOpen && a.Annotation(argocd.MigrationManager) == argocd.HelmManager {
-		patch = append(patch, steps.Replace("annotations", argocd.MigrationManager, argocd.HelmManager, "")...)
+		patch = append(patch, cluster.ReplaceMetadata("annotations", argocd.MigrationManager, argocd.HelmManager, "")...)
 	}
-	err := steps.Patch(client, a, patch...)(ctx, cluster.WriteOptions{Manager: steps.Manager})
+	err := cluster.PatchApplication(client, a, patch...)(ctx, cluster.WriteOptions{Manager: cluster.FieldManager})
 	if errors.Is(err, cluster.ErrChanged) || errors.Is(err, cluster.ErrNotFound) { // Another run has been faster.
 		return nil
 	}

@@ -6,14 +6,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
 // maxNamed limits the fields of one object that a text names.
@@ -136,7 +135,7 @@ func (c removalCheck) obstacleOf(left leftover) string {
 // the sync policy.
 func syncCommand(a *argocd.Application) string {
 	operation := map[string]any{"operation": map[string]any{"sync": map[string]any{"syncOptions": a.PolicyOptions()}}}
-	return "kubectl patch " + steps.Application(a.Namespace(), a.Name()) + " --type merge -p " + phrase.ShellQuote(phrase.JSON(operation))
+	return "kubectl patch " + cluster.KubectlArguments(a.Namespace(), a.Name()) + " --type merge -p " + phrase.ShellQuote(phrase.JSON(operation))
 }
 
 // String names the fields and their object, or only the object.

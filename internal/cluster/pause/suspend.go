@@ -7,9 +7,9 @@ import (
 	"maps"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
 // Suspension is the value of the annotation argocd.Suspended: a pause that only a person begins and ends. A suspended

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -22,7 +22,7 @@ func (p *player) noteSettings(n *node) {
 		edits = append(edits, parent.state().settingsEdits...)
 	}
 	editsSettings := slices.ContainsFunc(n.files, func(f fileChange) bool { return slices.Contains(p.settingsFiles, f.path) })
-	if editsSettings && len(n.parents) == 1 && n.cause() == Edit && n.subject() != operator.CommitSubject {
+	if editsSettings && len(n.parents) == 1 && n.cause() == Edit && n.subject() != liveapps.OperatorCommitSubject {
 		edits = append(edits, n)
 	}
 	slices.SortFunc(edits, func(a, b *node) int { return cmp.Compare(a.index, b.index) })

@@ -12,14 +12,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/release"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -59,7 +59,7 @@ func Of(live *argocd.Application) (Release, bool) {
 // OperatorOwns reports whether apl-operator owns spec.source, or no owner is recorded.
 func OperatorOwns(live *argocd.Application) bool {
 	owners := live.SourceOwners()
-	return len(owners) == 0 || slices.ContainsFunc(owners, func(m argocd.Manager) bool { return m.Name == operator.Manager })
+	return len(owners) == 0 || slices.ContainsFunc(owners, func(m argocd.Manager) bool { return m.Name == liveapps.OperatorManager })
 }
 
 // Values returns the text of the managed values. The error is a valuesinput.FindingError.
@@ -150,7 +150,9 @@ func (p *Platform) Read(id app.ID) (data []byte, name string, err error) {
 }
 
 // Stopped reports whether the operator is known to be paused or gone. spec.source may then be older than git.
-func (p *Platform) Stopped() bool { return p.Operator != nil && !operator.Check(*p.Operator).Active }
+func (p *Platform) Stopped() bool {
+	return p.Operator != nil && !liveapps.CheckOperator(*p.Operator).Active
+}
 
 // Gate returns a gate for remove. It reports an app as not installed when the operator applies other Applications but
 // owns no field of this one, for example after the root app has recreated it. It never reports an app as installed: the
@@ -163,4 +165,4 @@ func Gate(applications []*argocd.Application) func(app.ID) (on, known bool, why 
 	}
 }
 
-func byOperator(w argocd.Write) bool { return w.Name == operator.Manager }
+func byOperator(w argocd.Write) bool { return w.Name == liveapps.OperatorManager }

@@ -21,7 +21,7 @@ import (
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/kubernetes"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -67,7 +67,7 @@ func (o *operator) run(ctx context.Context, failed func(error)) {
 			failed(err)
 			return
 		}
-		_ = steps.Sleep(ctx, pollEvery) // the loop ends with ctx
+		_ = cluster.Sleep(ctx, pollEvery) // the loop ends with ctx
 	}
 }
 
@@ -120,7 +120,7 @@ func (o *operator) round(ctx context.Context, commit string) error {
 	if err := o.report(ctx, "apl-operator-begin", status); err != nil {
 		return err
 	}
-	if err := steps.Sleep(ctx, o.helmfile); err != nil {
+	if err := cluster.Sleep(ctx, o.helmfile); err != nil {
 		return err
 	}
 	for _, release := range o.releases {
@@ -150,7 +150,7 @@ func (o *operator) runPostHook(ctx context.Context) error {
 	}
 	o.postHook = nil
 	for _, wanted := range [][2]string{{"sync", "Synced"}, {"health", "Healthy"}} {
-		done, err := steps.Wait(ctx, 3*time.Minute, func() (bool, error) {
+		done, err := cluster.Wait(ctx, 3*time.Minute, func() (bool, error) {
 			app, err := o.apps.Get(ctx, hookApp, metav1.GetOptions{})
 			return err == nil && field(app, "status", wanted[0], "status") == wanted[1], err
 		})
@@ -162,7 +162,7 @@ func (o *operator) runPostHook(ctx context.Context) error {
 }
 
 func (o *operator) waitForApplication(ctx context.Context, name string) error {
-	exists, err := steps.Wait(ctx, 3*time.Minute, func() (bool, error) {
+	exists, err := cluster.Wait(ctx, 3*time.Minute, func() (bool, error) {
 		_, err := o.apps.Get(ctx, name, metav1.GetOptions{})
 		if apierrors.IsNotFound(err) {
 			return false, nil

@@ -12,11 +12,11 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/rootapp"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -102,7 +102,7 @@ func TestPushDuringRender(t *testing.T) {
 	fixture.Check(t, err)
 	repo, err := gitrepo.Open(filepath.Join(p.dir, "values"), time.Now)
 	fixture.Check(t, err)
-	push := rootapp.Push{Cluster: client, Repo: repo, Namespace: "argocd", RootApp: "root", Commit: commit}
-	fixture.Check(t, rootapp.AwaitApps(t.Context(), push, []string{"web"}, p.patience, nil))
+	push := synced.Push{Cluster: client, Repo: repo, Namespace: "argocd", RootApp: "root", Commit: commit}
+	fixture.Check(t, synced.AwaitApps(t.Context(), push, []string{"web"}, p.patience, nil))
 	fixture.Check(t, hasColor("blue"))
 }

@@ -19,7 +19,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -197,7 +197,7 @@ func (u *unattended) installInRecoveryMode() {
 	u.operator.url = u.git.URL
 	u.operator.roundEvery = 5 * time.Minute
 	u.operator.beforeFolders = func(ctx context.Context) error {
-		_, err := steps.Wait(ctx, u.patience, func() (bool, error) {
+		_, err := cluster.Wait(ctx, u.patience, func() (bool, error) {
 			_, errSet := u.Client.AppsV1().StatefulSets("docs").Get(ctx, "db", metav1.GetOptions{})
 			_, errIngress := u.Client.NetworkingV1().Ingresses("docs").Get(ctx, "wiki", metav1.GetOptions{})
 			return errSet == nil && errIngress == nil, nil

@@ -15,7 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/yaml"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 )
 
@@ -119,7 +119,7 @@ func (p *platform) resumeWhileBusy() {
 	defer writing.Wait()
 	defer stop()
 	writing.Go(func() {
-		for i := 0; steps.Sleep(ctx, 50*time.Millisecond) == nil; i++ {
+		for i := 0; cluster.Sleep(ctx, 50*time.Millisecond) == nil; i++ {
 			// Argo CD's own syncs of the root app come ever less often, so the test also writes its status.
 			for _, name := range []string{"queue-queue", argocd.RootApp} {
 				patch := fmt.Appendf(nil, `{"status":{"health":{"message":"%d"}}}`, i)

@@ -8,14 +8,13 @@ import (
 	"slices"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-type step = steps.Step[string]
+type step = cluster.Step[string]
 
 // Step is one write to the cluster.
 type Step struct {
@@ -52,14 +51,14 @@ func (p *Plan) Apply(ctx context.Context, timeout time.Duration, begin func(text
 		begin(p.Steps[written].Text)
 		return &p.Steps[written].write, p.checkSets(ctx)
 	}
-	runner := steps.Runner[string]{Next: next, Done: func(step) { written++ }, Object: "applicationsets -n " + p.in.Namespace}
+	runner := cluster.StepRunner[string]{Next: next, Done: func(step) { written++ }, Object: "applicationsets -n " + p.in.Namespace}
 	return runner.Run(ctx)
 }
 
 // verify waits until the step has taken effect, and then marks it as done.
 func (s *Step) verify(ctx context.Context, timeout time.Duration) (err error) {
 	var waitingFor string
-	s.Done, err = steps.Wait(ctx, timeout, func() (_ bool, err error) {
+	s.Done, err = cluster.Wait(ctx, timeout, func() (_ bool, err error) {
 		waitingFor, err = s.proof(ctx)
 		return waitingFor == "" && err == nil, err
 	})
