@@ -194,14 +194,14 @@ linters:
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/test, desc: *test}
         pure:
           files:
-            - "**/pkg/admission/*.go"
+            - "**/internal/check/admission/*.go"
             - "**/pkg/app/*.go"
             - "**/internal/model/argocd/*.go"
             - "**/internal/model/artifact/*.go"
             - "**/internal/render/catalog/*.go"
-            - "**/pkg/check/*.go"
+            - "**/internal/check/*.go"
             - "**/internal/model/config/*.go"
-            - "**/pkg/drift/*.go"
+            - "**/internal/check/drift/*.go"
             - "**/pkg/finding/*.go"
             - "**/internal/valuesrepo/inventory/*.go"
             - "**/pkg/layout/*.go"
@@ -266,7 +266,7 @@ linters:
         linters: [forbidigo]
         text: HasSyncOption
       # Besides package assess: the manifests of Applications, plain manifests, and the live diff.
-      - path: ^(internal/kube/dryrun/answer|internal/check/syncrisk/dryrun|internal/preview/effect/declarations|pkg/check/manifest_judge|pkg/compare/refusals)\.go$
+      - path: ^(internal/kube/dryrun/answer|internal/check/syncrisk/dryrun|internal/preview/effect/declarations|internal/check/manifest_judge|internal/check/compare/refusals)\.go$
         linters: [forbidigo]
         text: package assess
       - path: ^(cmd|hack)/

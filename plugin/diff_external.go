@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/compare"
 )
 
 // externalDiff is the environment variable that selects the diff program of kubectl diff.

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/compare"
 )
 
 // TestExternalInterrupted holds that an interrupt does not wait for what the program has started, and leaves no folder.

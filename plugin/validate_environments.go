@@ -6,11 +6,11 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/environments"
-	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 )
 
 // findRepos returns the folder of .apl.yaml, and whether to check that folder as a values repo. It also sets --apps or

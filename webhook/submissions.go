@@ -8,9 +8,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/admission"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/catalog"
-	"github.com/kubectl-apl/kubectl-apl/pkg/admission"
 )
 
 // submissions reviews ConfigMaps that submit custom values.

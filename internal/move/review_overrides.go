@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/drift"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
-	"github.com/kubectl-apl/kubectl-apl/internal/check/upgrade"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/live"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
@@ -36,7 +36,7 @@ func (r *reviewer) judgeOverrides(ctx context.Context, c change, before *cause.A
 	if before == nil { // Only the old chart could tell whether these keys have ever worked.
 		return reviewed{others: result.App.Confirm(ctx, undefined)}, nil
 	}
-	u := upgrade.Upgrade{
+	u := drift.Upgrade{
 		Before: *before, After: result.App, Managed: c.after.managed, Custom: c.after.custom, Schemas: schema.NewCache(nil), Detector: secret.New(),
 	}
 	var changes []finding.Finding
@@ -48,7 +48,7 @@ func (r *reviewer) judgeOverrides(ctx context.Context, c change, before *cause.A
 		}
 	}
 	var found reviewed
-	for _, f := range slices.Concat(withLoss(ctx, u, upgrade.OnlyDead(changes), result.Lost), u.HiddenDefaults(ctx)) {
+	for _, f := range slices.Concat(withLoss(ctx, u, drift.OnlyDead(changes), result.Lost), u.HiddenDefaults(ctx)) {
 		f.App = c.id.String()
 		if f.Rule == overridestate.RuleDead && hasSuccessor(ctx, *before, c.after.custom, pathOf(f)) {
 			found.others = append(found.others, f)
@@ -91,7 +91,7 @@ func (r *reviewer) newlyUnread(ctx context.Context, c change, after cause.App) [
 
 // withLoss returns the warnings about dead overrides. If the upgrade also deletes data, the key that is to blame gets an
 // error instead.
-func withLoss(ctx context.Context, u upgrade.Upgrade, dead []finding.Finding, lost []manifest.ID) []finding.Finding {
+func withLoss(ctx context.Context, u drift.Upgrade, dead []finding.Finding, lost []manifest.ID) []finding.Finding {
 	if len(lost) == 0 {
 		return dead
 	}

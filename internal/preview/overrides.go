@@ -5,8 +5,8 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/drift"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
-	"github.com/kubectl-apl/kubectl-apl/internal/check/upgrade"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -14,7 +14,7 @@ import (
 
 // checkOverrides reports the overrides that hide what the change does to the managed values or to the chart's defaults,
 // and the followed ones that are in conflict.
-func (c *description) checkOverrides(ctx context.Context, u upgrade.Upgrade, before, after *rendered.Release) {
+func (c *description) checkOverrides(ctx context.Context, u drift.Upgrade, before, after *rendered.Release) {
 	managedBefore, customBefore := before.Overrides()
 	a := overridestate.App{Managed: u.Managed, Custom: u.Custom, Trace: u.Tracer(ctx)}
 	var found []finding.Finding

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/check/upgrade"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/drift"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
@@ -21,13 +21,13 @@ func (c *description) checkNewKeys(ctx context.Context, before, after *rendered.
 		return
 	}
 	_, custom := after.Overrides()
-	c.addUnreadKeys(upgrade.UnreadKeys(ctx, c.trial(after), before.Values, custom), after.Layers)
+	c.addUnreadKeys(drift.UnreadKeys(ctx, c.trial(after), before.Values, custom), after.Layers)
 	if len(before.Defaults) == 0 || len(after.Defaults) == 0 {
 		return
 	}
 	was, is := before.Defaults[0], after.Defaults[0]
 	hasTemplates := changeset.Has(c.apps.Work.Tree, path.Join(path.Dir(is.File), "templates"))
-	c.addUnreadKeys(upgrade.UnreadInWrapper(ctx, c.trial(after), was.Values, is.Values, hasTemplates), after.Defaults)
+	c.addUnreadKeys(drift.UnreadInWrapper(ctx, c.trial(after), was.Values, is.Values, hasTemplates), after.Defaults)
 }
 
 // addUnreadKeys points each finding at the layer that sets its key.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/check/upgrade"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/drift"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -16,13 +16,13 @@ import (
 // checkUpgrade reports the overrides that a new chart rejects, or that stop having an effect.
 func (c *description) checkUpgrade(ctx context.Context, before, after *rendered.Release) {
 	managed, custom := after.Overrides()
-	u := upgrade.Upgrade{
+	u := drift.Upgrade{
 		Before: c.trial(before), After: c.trial(after), Managed: &values.Document{Values: managed}, Custom: &values.Document{Values: custom},
 		Schemas: c.schemas, Detector: c.detector,
 	}
 	c.checkOverrides(ctx, u, before, after)
 	c.isUpgradeChecked = true
-	if upgrade.ReadsSameKeys(before.Chart, after.Chart) {
+	if drift.ReadsSameKeys(before.Chart, after.Chart) {
 		return
 	}
 	c.checkWrapper(ctx, u, after)
@@ -85,7 +85,7 @@ func (c *description) countOverrides() *result.Overrides {
 }
 
 // checkWrapper reports the dead keys in the values.yaml of a chart of this repo.
-func (c *description) checkWrapper(ctx context.Context, u upgrade.Upgrade, after *rendered.Release) {
+func (c *description) checkWrapper(ctx context.Context, u drift.Upgrade, after *rendered.Release) {
 	if len(after.Defaults) == 0 {
 		return
 	}

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/check/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -58,7 +57,7 @@ type Validation struct {
 	Unchecked int
 	// Others counts the apps of the map that are not known, if the whole repo was checked. It is 0 if those were checked in place of known ones.
 	Others  int
-	Objects gate.Counts
+	Objects syncrisk.Counts
 }
 
 // Entry holds the findings about one app.

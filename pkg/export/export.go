@@ -7,12 +7,12 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
-	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -24,7 +24,7 @@ const (
 )
 
 // The rule IDs of export findings. A plan can also contain findings with the rules of internal/model/secret and, for a values
-// repo, of pkg/check.
+// repo, of internal/check.
 const (
 	// RuleFile reports an existing file that differs from the object and was written or edited outside export.
 	RuleFile = "export-file-edited"

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/check/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
@@ -49,7 +48,7 @@ type Result struct {
 	// Objects and Notes are those of the syncrisk.Assessment. They are not masked: show them through Result.Risks.
 	Objects []syncrisk.Object
 	Notes   []syncrisk.Note
-	gate.Counts
+	syncrisk.Counts
 }
 
 // Problem is one reason why the API server refuses a rendered object, or drops a field. Its names and paths are the

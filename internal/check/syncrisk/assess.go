@@ -8,7 +8,6 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/check/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/podsecurity"
@@ -49,7 +48,7 @@ type Note struct {
 func (s *Assessment) Starts() bool { return startsSync(s.Objects) }
 
 // Counts returns how many objects were judged, or how many of the added and changed ones.
-func (s *Assessment) Counts(onlyChanged bool) (counts gate.Counts) {
+func (s *Assessment) Counts(onlyChanged bool) (counts Counts) {
 	for _, e := range s.Edits {
 		if e.IsSent() && (e.Change != "" || !onlyChanged) {
 			counts.Count(e.Answer.Unchecked)

@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
-	"github.com/kubectl-apl/kubectl-apl/internal/check/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
@@ -68,15 +68,15 @@ func placeInFiles(edit FileEdit, all batch) placer {
 
 // problemsInFiles is check.Custom.Edit for an app without a chart: the same checker judges its objects, and each finding stands
 // at a line in place of a key. The texts are those of all edited files.
-func problemsInFiles(ctx context.Context, checker cause.Checker, a App, texts map[string][]byte) ([]finding.Finding, gate.Counts) {
+func problemsInFiles(ctx context.Context, checker cause.Checker, a App, texts map[string][]byte) ([]finding.Finding, syncrisk.Counts) {
 	before, errBefore := a.Argo.Objects(ctx)
 	after, errAfter := a.Argo.Lines(ctx, texts)
 	if errBefore != nil || errAfter != nil { // The preview reports a render that fails.
-		return nil, gate.Counts{}
+		return nil, syncrisk.Counts{}
 	}
 	objects, err := after.Render(ctx, nil) // Unlike after.Objects, these have the new hashes in the names of generated objects.
 	if err != nil {
-		return nil, gate.Counts{}
+		return nil, syncrisk.Counts{}
 	}
 	after.Objects = objects
 	withObjects := func(objects []manifest.Text) cause.App {

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
-	"github.com/kubectl-apl/kubectl-apl/internal/check/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
@@ -128,7 +127,7 @@ func (e *Edits) findProblems(ctx context.Context, edited *EditResult, allowImmut
 	checker := newChecker(edited.After, server)
 	after := edited.After.forTrials()
 	var found []finding.Finding
-	var objects gate.Counts
+	var objects syncrisk.Counts
 	if after.hasOnlyFiles() {
 		found, objects = problemsInFiles(ctx, checker, after, e.texts)
 	} else {

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/drift"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
-	"github.com/kubectl-apl/kubectl-apl/internal/check/upgrade"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
@@ -29,7 +29,7 @@ func suspectKeys(a appedit.App) []finding.Finding {
 	}
 	found := appedit.UndefinedKeys(a)
 	if a.Defaults.Document != nil {
-		found = append(found, upgrade.UndefinedInWrapper(a.Chart, a.Defaults.Values, a.Stack().HasOwnTemplates())...)
+		found = append(found, drift.UndefinedInWrapper(a.Chart, a.Defaults.Values, a.Stack().HasOwnTemplates())...)
 	}
 	return group.Where(found, func(f finding.Finding) bool {
 		return len(appedit.KeyIn(f)) > 0 && !isNamedInTemplates(a.Chart, appedit.KeyIn(f))
@@ -117,7 +117,7 @@ func (v *validator) keysWithoutEffect(ctx context.Context, a *checkedApp) (found
 		key := appedit.KeyIn(suspect)
 		for _, layer := range a.Stack().Layers {
 			value, isSet := values.Lookup(layer.Values, key)
-			if !isSet || !layer.Place.IsPlainText() || upgrade.MayGoUnread(key, value) {
+			if !isSet || !layer.Place.IsPlainText() || drift.MayGoUnread(key, value) {
 				continue
 			}
 			shown := overridestate.ShownKey(a.Detector, key).String()

@@ -9,8 +9,9 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
-	"github.com/kubectl-apl/kubectl-apl/internal/check/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
@@ -18,7 +19,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -43,7 +43,7 @@ func (f *Fleet) Validate(ctx context.Context, r Renderer, settings *config.Confi
 	c := f.newChecker(r, settings, schemas)
 	list := f.existingOrRequested()
 	units := make([][]finding.Unit, len(list))
-	objects := make([]gate.Counts, len(list))
+	objects := make([]syncrisk.Counts, len(list))
 	found, err := each(ctx, list, func(i int, e *Environment) []finding.Finding {
 		own := c
 		own.objects = &objects[i]
@@ -66,9 +66,9 @@ type checker struct {
 	*Fleet
 	Renderer
 	rules    *check.Custom
-	strict   bool         // treat a key that the default chart does not know as an error
-	rendered *sync.Map    // the set of environments whose chart was run
-	objects  *gate.Counts // those of one environment
+	strict   bool             // treat a key that the default chart does not know as an error
+	rendered *sync.Map        // the set of environments whose chart was run
+	objects  *syncrisk.Counts // those of one environment
 	// isCompared means that an upgrade has already rendered the environment, and judged its objects.
 	isCompared bool
 }

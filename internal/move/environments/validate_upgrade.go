@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/check/gate"
-	"github.com/kubectl-apl/kubectl-apl/pkg/check"
+	"github.com/kubectl-apl/kubectl-apl/internal/check"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -58,7 +58,7 @@ func (e *Environment) getsRevision(revision string) bool {
 
 // findings checks one environment, and drops the counts.
 func (c checker) findings(ctx context.Context, e *Environment, isCompared bool) []finding.Finding {
-	c.objects = &gate.Counts{}
+	c.objects = &syncrisk.Counts{}
 	c.isCompared = isCompared
 	return c.environment(ctx, e, &[]finding.Unit{})
 }

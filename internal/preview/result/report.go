@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/check/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
@@ -179,7 +178,7 @@ type App struct {
 	Overrides *Overrides `json:"overrides,omitempty"`
 
 	// Judged counts the added and changed objects by the reason why they were not checked.
-	Judged gate.Counts `json:"-"`
+	Judged syncrisk.Counts `json:"-"`
 	// MayHideApps is true for an unchanged root chart, which is only listed because its real values may yield more apps.
 	MayHideApps bool `json:"-"`
 	// IsUncounted is true for an untouched entry that is no known app, such as a set that cannot be generated.

@@ -7,7 +7,7 @@ import (
 	"path"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/check/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/environments"
@@ -104,10 +104,10 @@ func (v View) ChartPlan(p *environments.Plan) *report.Report {
 
 // sumObjects adds up the objects of a list, whose items may have none. It returns nil if there are none at all.
 func sumObjects[T any](list []T, of func(T) *finding.Objects) *finding.Objects {
-	var sum gate.Counts
+	var sum syncrisk.Counts
 	for _, item := range list {
 		if objects := of(item); objects != nil {
-			sum.Add(gate.Counts{Checked: objects.Checked, Unchecked: objects.Unchecked})
+			sum.Add(syncrisk.Counts{Checked: objects.Checked, Unchecked: objects.Unchecked})
 		}
 	}
 	return sum.Report()

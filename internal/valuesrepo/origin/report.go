@@ -1,6 +1,6 @@
 // Package origin reports the file and line that set each effective value of an app, and the values that it overrides.
 // It also applies --set to a custom file. It reads no files and validates nothing: internal/render/chart traces the values, and
-// pkg/check finds unknown keys.
+// internal/check finds unknown keys.
 package origin
 
 import (

@@ -1,0 +1,194 @@
+package compare
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/check"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/artifactapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Result is the outcome of comparing an app in the repo with the cluster.
+type Result string
+
+// The possible results.
+const (
+	Same    Result = "same"
+	Differs Result = "differs"
+	// New means that the repo has an Application for the app and the cluster does not.
+	New Result = "new"
+	// Unknown means that the app could not be compared. The findings give the reason.
+	Unknown Result = "unknown"
+)
+
+// Kind is the kind of a Report.
+const Kind = "DiffReport"
+
+// Report is the result of comparing the repo's apps with the cluster.
+type Report struct {
+	APIVersion string  `json:"apiVersion"`
+	Kind       string  `json:"kind"`
+	Apps       []App   `json:"apps"`
+	Summary    Summary `json:"summary"`
+	// OnlyLive lists the platform apps that exist only in the cluster. It is nil if Input.Apps is set.
+	OnlyLive []string `json:"onlyLive,omitempty"`
+}
+
+// Summary counts the apps by their results.
+type Summary struct {
+	Same    int `json:"same"`
+	Differs int `json:"differs"`
+	New     int `json:"new"`
+	Unknown int `json:"unknown"`
+}
+
+// App is the result of comparing one app.
+type App struct {
+	App    string `json:"app"`
+	Result Result `json:"result"`
+	// Values lists the differences in the app's values.
+	Values []Difference `json:"values,omitempty"`
+	// Objects lists the objects that differ. If only values are compared, it holds at most the Application, reduced to its
+	// chart source. Objects that exist only in the cluster are in the OnlyLive field instead.
+	Objects  []Object `json:"objects,omitempty"`
+	OnlyLive []string `json:"onlyLive,omitempty"`
+	// Hooks counts the objects that were skipped because Argo CD creates them only during a sync.
+	Hooks    int               `json:"hooks,omitempty"`
+	Findings []finding.Finding `json:"findings,omitempty"`
+	// Unchecked counts the differing objects of which it is unknown whether the API server takes them.
+	Unchecked int `json:"unchecked,omitempty"`
+}
+
+// Clean reports whether every app has the result Same.
+func (r *Report) Clean() bool { return len(r.Apps) == r.Summary.Same }
+
+// Input holds the repo and the live Applications that Run compares.
+type Input struct {
+	Repo inventory.Repo
+	// Apps selects the apps to compare. Nil selects all apps of the repo that Config does not exclude.
+	Apps   []app.ID
+	Config *config.Config
+	// Live holds the cluster's Applications in Argo CD's namespace.
+	Live []*argocd.Application
+	// Manifests, if not nil, makes Run compare rendered objects instead of values.
+	Manifests *Manifests
+	// Progress, if not nil, is called before each app is compared.
+	Progress func(done, total int)
+}
+
+// Run compares the apps one at a time. It returns an error if the cluster or the clone cannot be read.
+func (c *Comparer) Run(ctx context.Context, in Input) (*Report, error) {
+	report := &Report{APIVersion: finding.APIVersion, Kind: Kind, Apps: []App{}}
+	live := map[app.ID][]*argocd.Application{}
+	for _, a := range in.Live {
+		class, _ := a.Class()
+		if id, err := a.ID(); err == nil && class == argocd.Platform {
+			live[id] = append(live[id], a)
+		}
+	}
+	ids := in.Apps
+	if ids == nil {
+		excluded := func(id app.ID) bool { _, is := in.Config.Excluded(id); return is }
+		ids = in.Repo.Apps()
+		for id := range live {
+			if !slices.Contains(ids, id) && slices.Contains(in.Repo.Files, layout.ApplicationFile(id)) {
+				ids = append(ids, id) // the repo has the app's Application file but no value files
+			}
+		}
+		slices.SortFunc(ids, app.Compare)
+		report.OnlyLive = onlyLive(ids, live, excluded)
+		ids = slices.DeleteFunc(ids, excluded)
+	}
+	for i, id := range ids {
+		if in.Progress != nil {
+			in.Progress(i, len(ids))
+		}
+		compared, err := c.app(ctx, in, id, live[id])
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", id, err)
+		}
+		report.add(compared)
+	}
+	return report, nil
+}
+
+// onlyLive returns the apps that the repo lacks. It skips -artifacts releases, unless the repo has such apps: it may
+// store them as manifests.
+func onlyLive(ids []app.ID, live map[app.ID][]*argocd.Application, excluded func(app.ID) bool) []string {
+	withArtifacts := slices.ContainsFunc(ids, artifactapps.Named)
+	var out []string
+	for id := range live {
+		if !slices.Contains(ids, id) && !excluded(id) && (withArtifacts || !artifactapps.Named(id)) {
+			out = append(out, id.String())
+		}
+	}
+	slices.Sort(out)
+	return out
+}
+
+func (r *Report) add(a App) {
+	r.Apps = append(r.Apps, a)
+	switch a.Result {
+	case Same:
+		r.Summary.Same++
+	case Differs:
+		r.Summary.Differs++
+	case New:
+		r.Summary.New++
+	case Unknown:
+		r.Summary.Unknown++
+	}
+}
+
+// app compares one app with the Applications that deploy it.
+func (c *Comparer) app(ctx context.Context, in Input, id app.ID, live []*argocd.Application) (App, error) {
+	out := App{App: id.String(), Result: Unknown}
+	fail := func(rule, message, next string) (App, error) {
+		out.Findings = append(out.Findings, finding.Finding{Rule: rule, Severity: finding.Error, App: out.App, Message: message, Next: next})
+		return out, nil
+	}
+	a, err := in.Repo.App(id)
+	var unreadable *values.Error
+	switch {
+	case errors.As(err, &unreadable):
+		return fail("values-parse", err.Error(), "fix it; see kubectl apl validate")
+	case err != nil:
+		return fail(check.RuleShape, err.Error(), "correct the Application file")
+	case len(live) > 1:
+		return fail("identity-twice", fmt.Sprintf("%d live Applications deploy it: %s and %s",
+			len(live), live[0].Name(), live[1].Name()), "keep the one that deploys to this cluster")
+	case len(live) == 0 && a.Application == nil:
+		out.Result = Same // only value files exist; neither side has an Application
+		return out, nil
+	case len(live) == 0:
+		out.Result = New
+		return out, nil
+	case in.Manifests != nil:
+		return in.Manifests.app(ctx, a, live[0])
+	}
+	compared, err := c.Values(ctx, a, live[0])
+	if err != nil {
+		return out, err
+	}
+	out.Values, out.Findings = compared.Differences, compared.Findings
+	if compared.Source != nil {
+		out.Objects = []Object{*compared.Source}
+	}
+	switch {
+	case !compared.Compared():
+	case len(out.Values)+len(out.Objects) > 0:
+		out.Result = Differs
+	default:
+		out.Result = Same
+	}
+	return out, nil
+}
