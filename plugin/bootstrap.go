@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
-	"github.com/kubectl-apl/kubectl-apl/pkg/bootstrap"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/bootstrap"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )

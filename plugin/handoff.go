@@ -13,9 +13,9 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/backup"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/handoff"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
-	"github.com/kubectl-apl/kubectl-apl/pkg/handoff"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 

@@ -17,7 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
-	appstatus "github.com/kubectl-apl/kubectl-apl/pkg/status"
+	appstatus "github.com/kubectl-apl/kubectl-apl/internal/move/status"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 

@@ -17,7 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
-	appstatus "github.com/kubectl-apl/kubectl-apl/pkg/status"
+	appstatus "github.com/kubectl-apl/kubectl-apl/internal/move/status"
 )
 
 // checkFleetFlags checks the flags of a run with --contexts or --all-contexts. It allows only the flags that apply to

@@ -9,8 +9,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/publish"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/confignames"
-	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
 )
 
 // ArtifactsRequest is the input of Artifacts.

@@ -15,11 +15,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/schema"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/submission"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/collect"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/migrate"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/catalog"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/collect"
-	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 )
 
 // collectBudget limits the time for checking one app's values. Unlike in the webhook, no request is waiting.

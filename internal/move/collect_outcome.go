@@ -14,7 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/admission"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/submission"
-	"github.com/kubectl-apl/kubectl-apl/pkg/collect"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/collect"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 

@@ -5,7 +5,7 @@ import (
 	"sync/atomic"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
-	"github.com/kubectl-apl/kubectl-apl/pkg/status"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/status"
 )
 
 // maxClusters limits how many clusters are read, and have their Applications in memory, at once.

@@ -9,7 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/pkg/handoff"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/handoff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 

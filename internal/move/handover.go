@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
-	"github.com/kubectl-apl/kubectl-apl/pkg/handover"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/handover"
 )
 
 // adoptPoll is how often Handover checks whether Argo CD has adopted the objects.

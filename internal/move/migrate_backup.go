@@ -9,8 +9,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
-	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/backup"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/migrate"
 )
 
 // Backup configures where Migrate saves the Applications that it replaces. If File and Folder are empty, none is saved.

@@ -4,10 +4,10 @@ import (
 	"context"
 	"errors"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/move/migrate"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/publish"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
-	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
-	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
 )
 
 // read gathers all inputs of the plan.

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/reconcile"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
-	"github.com/kubectl-apl/kubectl-apl/pkg/reconcile"
 )
 
 func TestEnabledAgain(t *testing.T) {

@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/reconcile"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
-	"github.com/kubectl-apl/kubectl-apl/pkg/reconcile"
 )
 
 // deploymentChart is a chart without a schema. Its parameters are the keys for the selector, and the unit of memory.

@@ -163,7 +163,7 @@ func TestEffectiveValuesWithoutIntroducedKeys(t *testing.T) {
 
 // TestPinKeepsEffectiveValues is the second part of the theorem in docs/design/values.md, measured with Helm's library on charts
 // with subcharts. One way for it to break is known, and paths alone cannot tell it: Helm deletes a null over a
-// default of null at the top of a subchart's values too. So pkg/migrate compares what templates see.
+// default of null at the top of a subchart's values too. So internal/move/migrate compares what templates see.
 func TestPinKeepsEffectiveValues(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		spec := chartValues()

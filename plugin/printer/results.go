@@ -4,11 +4,11 @@ import (
 	"errors"
 	"io"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/move/status"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/status"
 )
 
 // Style selects the appearance of text. The zero Style is plain text.

@@ -2,8 +2,8 @@ package environments
 
 import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/migrate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 )
 
 // The labels that the ApplicationSets of config/charts put on each Application.

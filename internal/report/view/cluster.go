@@ -11,14 +11,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/rollbackeffect"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/bootstrap"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/handoff"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/handover"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/remove"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/rollback"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/catalog"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/pkg/bootstrap"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/handoff"
-	"github.com/kubectl-apl/kubectl-apl/pkg/handover"
-	"github.com/kubectl-apl/kubectl-apl/pkg/remove"
-	"github.com/kubectl-apl/kubectl-apl/pkg/rollback"
 )
 
 func done(yes bool, dryRun cluster.DryRun) string {

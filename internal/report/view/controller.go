@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/status"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/pkg/status"
 )
 
 // controllerLine says whether apl-controller runs, and names its last commit. It is "" if no cluster was read.

@@ -7,12 +7,12 @@ import (
 	"strconv"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/collect"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/export"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/publish"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/reconcile"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/pkg/collect"
-	"github.com/kubectl-apl/kubectl-apl/pkg/export"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
-	"github.com/kubectl-apl/kubectl-apl/pkg/reconcile"
 )
 
 // Artifacts reports the objects of -artifacts releases that are written to git.

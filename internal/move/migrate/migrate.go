@@ -1,0 +1,251 @@
+// Package migrate plans the migration of a running platform to git. It turns live Applications with inline values into
+// value files and Application files for a single commit. The caller supplies the cluster's data, the charts and the
+// repo in Input.
+package migrate
+
+import (
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/backup"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+// APIVersion and Kind identify a Plan in JSON and YAML output. Within a version, fields keep their names and meanings,
+// but new fields may be added.
+const (
+	APIVersion = "kubectl-apl/v1"
+	Kind       = "MigratePlan"
+)
+
+// Action is what a plan does with an Application.
+type Action string
+
+// The actions of an App.
+const (
+	// Migrate means that the app's files are written.
+	Migrate Action = "migrate"
+	// Unchanged means that the app's files are up to date, or that the live Application is already migrated.
+	Unchanged Action = "unchanged"
+	// Skipped means that the Application is not selected or is not eligible for migration.
+	Skipped Action = "skipped"
+	// Blocked means that the app is selected but cannot be migrated. Reason and Findings give the cause.
+	Blocked Action = "blocked"
+)
+
+// Plan describes what happens to every Application of the input, and why. Its exported fields contain no secrets.
+type Plan struct {
+	APIVersion string `json:"apiVersion"`
+	Kind       string `json:"kind"`
+	// Helm is the version of the Helm library that parsed, merged and compared the values.
+	Helm string `json:"helm"`
+	// ManagedFrom is the source of the releases and managed values: "spec.source" or "helmfile".
+	ManagedFrom string `json:"managedFrom"`
+	// Proof summarises the checks that the migration changes no app.
+	Proof ProofInfo `json:"proof"`
+	// ValuesRepo is the repo that migrated Applications refer to as $values.
+	ValuesRepo ValuesRepo `json:"valuesRepo"`
+	// RootApp is the app-of-apps that will sync the Application files.
+	RootApp RootApp `json:"rootApp"`
+	// Apps is sorted by namespace, release name and Application name.
+	Apps    []App   `json:"apps"`
+	Summary Summary `json:"summary"`
+	// Parts holds the plans for artifacts and settings, which go into the same commit as the apps (--all).
+	Parts
+	// GitOps lists the Applications that sync the changed folders. It is set only with Input.Parts.
+	GitOps []GitOpsApp `json:"gitops,omitempty"`
+	// Preflight holds the findings of the preflight checks, most severe first. An error blocks the whole plan.
+	Preflight []finding.Finding `json:"preflight"`
+	// Findings holds the other findings that belong to no entry of Apps.
+	Findings []finding.Finding `json:"findings"`
+	// Commit is the hash of the new commit. It is empty after a dry run, with --no-commit, or without changes.
+	Commit string `json:"commit,omitempty"`
+	// Git lists why the commit needs the git binary: hooks, signing, filters, or a repository format that only git reads.
+	// It is empty if the binary is not needed.
+	Git []string `json:"git,omitempty"`
+	// Pushed describes the push. It is nil without --push.
+	Pushed *Pushed `json:"pushed,omitempty"`
+
+	// Back lists the steps that undo the migration. It is empty if no app is migrated.
+	Back []string `json:"back"`
+	// Backup is the path of the backup of the live Applications. It is empty if no backup was written.
+	Backup string `json:"backup,omitempty"`
+
+	keepGoing bool
+}
+
+// Held reports whether the plan must not be written. A failed preflight check always holds the plan. So does
+// Plan.Blocked, unless Options.KeepGoing is set.
+func (p *Plan) Held() bool { return p.Refused() || p.Blocked() && !p.keepGoing }
+
+// Blocked reports whether an app is blocked, or one of the plans in Parts is refused.
+func (p *Plan) Blocked() bool { return p.Summary.Blocked > 0 || p.PartRefused() }
+
+// ValuesRepo is the git repo that Argo CD reads value files from.
+type ValuesRepo struct {
+	URL      string `json:"url"`
+	Revision string `json:"revision"`
+	// Source is the origin of URL and Revision: flags, Applications, or env/settings/otomi.yaml.
+	Source string `json:"source"`
+}
+
+// RootApp is the Application that syncs the folder of Application files.
+type RootApp struct {
+	Name string `json:"name"`
+	// Live is true if the root app is in Input.Applications.
+	Live bool `json:"live"`
+	// Note explains what happens after the commit is pushed.
+	Note string `json:"note"`
+}
+
+// App is the plan for one Application.
+type App struct {
+	// App is the app ID, namespace/releaseName. It is empty if the Application has none.
+	App string `json:"app,omitempty"`
+	// Application is the name of the Argo CD Application.
+	Application string `json:"application"`
+	Action      Action `json:"action"`
+	Reason      string `json:"reason"`
+	// Custom lists the leaf paths in values.custom.yaml.
+	Custom []string `json:"custom"`
+	// Overrides holds the values of the paths in Custom. It is set only with Options.ListOverrides.
+	Overrides []Override `json:"-"`
+	// Introduced lists the keys that are in the managed values but not in the live values.
+	Introduced []Introduced `json:"introduced"`
+	// Findings holds the app's findings. An error blocks the app.
+	Findings []finding.Finding `json:"findings"`
+	// Files lists the app's files in the repo, changed or not. It is empty for skipped apps.
+	Files []File `json:"files"`
+	// Proof is the result of verifying that the app does not change. It is nil if there is nothing to compare.
+	Proof *Proof `json:"proof,omitempty"`
+
+	id           app.ID
+	chartRelease bool              // a platform app that is not an -artifacts release
+	scanned      bool              // the app's files were scanned for secrets
+	accepted     []string          // the paths of the secrets that .apl.yaml accepts
+	restored     []ProofDifference // how the custom file that stayed in git changes the live values
+	changes      []gitrepo.Change
+	backup       func() backup.Entry // set only if Action is Migrate
+}
+
+// Override is a custom value and the managed value that it overrides, both as JSON. A secret is shown as "***", and an
+// unset value as "". Where the managed value is a raw value of the console, Managed says so in its place.
+type Override struct{ Path, Managed, Custom string }
+
+// Effect is how a plan handles an introduced key: a key that is in the managed values but not in the live values.
+type Effect string
+
+// The values of Effect.
+const (
+	// Blocks means that the key is not accepted, so the app is blocked.
+	Blocks Effect = "blocks"
+	// Accepted means that the key takes effect (--accept-introduced).
+	Accepted Effect = "accepted"
+	// Pinned means that the custom file restores the previous value, or that the key changes nothing (--exact).
+	Pinned Effect = "pinned"
+	// Inexpressible means that no custom value can undo the key (--exact).
+	Inexpressible Effect = "inexpressible"
+)
+
+// Introduced is a leaf key that is in the managed values but not in the live values.
+type Introduced struct {
+	Path string `json:"path"`
+	// Value is the managed value as JSON, or "***" for a secret.
+	Value  string `json:"value"`
+	Effect Effect `json:"effect"`
+}
+
+// File is a file of an app.
+type File struct {
+	// Path is relative to the root of the values repo.
+	Path string `json:"path"`
+	// Change is create, update or same.
+	Change FileChange `json:"change"`
+}
+
+// FileChange is what happens to a file.
+type FileChange string
+
+// The kinds of FileChange.
+const (
+	Create FileChange = "create"
+	Update FileChange = "update"
+	Same   FileChange = "same"
+)
+
+// Summary holds the totals of a plan.
+type Summary struct {
+	// Applications counts all Applications. Releases counts only those that are chart releases of the platform.
+	Applications int `json:"applications"`
+	Releases     int `json:"releases"`
+	Migrate      int `json:"migrate"`
+	Unchanged    int `json:"unchanged"`
+	Skipped      int `json:"skipped"`
+	Blocked      int `json:"blocked"`
+	// WithCustom counts the apps that have custom values, among those counted by Migrate and Unchanged.
+	WithCustom int `json:"withCustom"`
+	// Files counts the files to write.
+	Files int `json:"files"`
+}
+
+// Changes returns the files to write: value files, then the files of p.Parts, then Application files. The apps' files
+// are in the order of Apps.
+func (p *Plan) Changes() []gitrepo.Change {
+	var valueFiles, applications []gitrepo.Change
+	for _, a := range p.Apps {
+		for _, c := range a.changes {
+			if inventory.IsApplication(c.Path) {
+				applications = append(applications, c)
+			} else {
+				valueFiles = append(valueFiles, c)
+			}
+		}
+	}
+	return append(append(valueFiles, p.Parts.changes()...), applications...)
+}
+
+// finish computes the totals and replaces nil lists with empty ones.
+func (p *Plan) finish() {
+	p.Summary.Applications = len(p.Apps)
+	if p.Apps == nil {
+		p.Apps = []App{}
+	}
+	if p.Findings == nil {
+		p.Findings = []finding.Finding{}
+	}
+	if p.Preflight == nil {
+		p.Preflight = []finding.Finding{}
+	}
+	p.Back = p.undoSteps()
+	for i := range p.Apps {
+		a := &p.Apps[i]
+		if a.chartRelease {
+			p.Summary.Releases++
+		}
+		switch a.Action {
+		case Migrate:
+			p.Summary.Migrate++
+		case Unchanged:
+			p.Summary.Unchanged++
+		case Skipped:
+			p.Summary.Skipped++
+		case Blocked:
+			p.Summary.Blocked++
+		}
+		if len(a.Custom) > 0 && a.Action != Blocked {
+			p.Summary.WithCustom++
+		}
+		if a.Proof == nil {
+			continue
+		}
+		switch a.Proof.Result {
+		case Equal:
+			p.Proof.Equal++
+		case Differs:
+			p.Proof.Differs++
+		case Unproven:
+			p.Proof.Unproven++
+		}
+	}
+	p.Summary.Files = len(p.Changes())
+}
