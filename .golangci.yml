@@ -266,7 +266,7 @@ linters:
         linters: [forbidigo]
         text: HasSyncOption
       # Besides package assess: the manifests of Applications, plain manifests, and the live diff.
-      - path: ^(internal/kube/dryrun/answer|internal/check/syncrisk/dryrun|internal/preview/effect/declarations|internal/check/manifest_judge|internal/check/compare/refusals)\.go$
+      - path: ^(internal/kube/dryrun/answer|internal/check/syncrisk/dryrun|internal/preview/rendered/declarations|internal/check/manifest_judge|internal/check/compare/refusals)\.go$
         linters: [forbidigo]
         text: package assess
       - path: ^(cmd|hack)/

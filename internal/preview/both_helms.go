@@ -8,7 +8,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
@@ -38,7 +37,7 @@ func keepWorseHelm(ctx context.Context, judge syncrisk.Judge, comparisons []*ren
 			usual = append(usual, comparisons[i])
 		}
 	}
-	usualEffects := effect.Predict(ctx, judge, usual, nil)
+	usualEffects := rendered.Predict(ctx, judge, usual, nil)
 	for i, trial := range trials {
 		for _, in := range inputsOf(usual[i].Pair) {
 			trial.undo = append(trial.undo, in.SwitchHelm(trial.other))
@@ -49,7 +48,7 @@ func keepWorseHelm(ctx context.Context, judge syncrisk.Judge, comparisons []*ren
 	if ctx.Err() != nil {
 		return nil
 	}
-	triedEffects := effect.Predict(ctx, judge, tried, nil)
+	triedEffects := rendered.Predict(ctx, judge, tried, nil)
 	chosen := map[int]helmversion.Major{}
 	for i, trial := range slices.Backward(trials) {
 		harm, usualHarm := harmOf(tried[i], triedEffects[i]), harmOf(usual[i], usualEffects[i])

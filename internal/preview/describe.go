@@ -11,7 +11,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/schema"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
@@ -31,7 +30,7 @@ type describer struct {
 	apps     *graph.Graph
 	platform *platform
 	causes   causes
-	answers  effect.Answers
+	answers  rendered.Answers
 	detector *secret.Detector
 	schemas  *schema.Cache
 	// known returns what the known apps account for.
@@ -207,7 +206,7 @@ func (c *description) explain(ctx context.Context) {
 		c.IsRepaired = c.Pair.After != nil
 	}
 	if c.Result == result.Removed && before != nil {
-		c.Risks = effect.UnknownLoss(ctx, c.Comparison)
+		c.Risks = rendered.UnknownLoss(ctx, c.Comparison)
 	}
 }
 

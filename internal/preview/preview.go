@@ -21,7 +21,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/relations"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
@@ -151,7 +150,7 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	}
 
 	// 6. Render the selected pairs whose inputs differ, or whose new manifest is refused.
-	answers := effect.AskAboutDeclarations(ctx, request.Cluster.Server(request.Server, false), pairs)
+	answers := rendered.AskAboutDeclarations(ctx, request.Cluster.Server(request.Server, false), pairs)
 	compared, others := splitPairs(pairs, answers)
 	comparisons, assumptions := renderAll(ctx, compared, assume.FindAPIs(ctx, apps, pairs, compared), request.Progress)
 	if err := ctx.Err(); err != nil { // An interrupted render is no failure of the app.
@@ -162,12 +161,12 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	}
 
 	// 7. Work out what each sync refuses, deletes and risks.
-	judge := request.judge(repo.Work.Tree, effect.NewDefinitions(apps, pairs, compared), comparisons)
+	judge := request.judge(repo.Work.Tree, rendered.NewDefinitions(apps, pairs, compared), comparisons)
 	var helms map[int]helmversion.Major
 	if apps.Loader.MayUseHelm4 {
 		helms = keepWorseHelm(ctx, judge, comparisons)
 	}
-	effects := effect.Predict(ctx, judge, comparisons, answers)
+	effects := rendered.Predict(ctx, judge, comparisons, answers)
 	for i, major := range helms {
 		assumptions[i] = append(assumptions[i], assumeHelm(major, effects[i]))
 	}

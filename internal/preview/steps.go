@@ -12,7 +12,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/relations"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
@@ -141,7 +140,7 @@ func withFurther(pairs, further []*graph.Pair) []*graph.Pair {
 
 // splitPairs returns the pairs that are rendered on both sides, and the rest. An app whose edited option is overridden has the
 // same input, and is rendered so that its entry can say why.
-func splitPairs(pairs []*graph.Pair, answers effect.Answers) (compared, others []*graph.Pair) {
+func splitPairs(pairs []*graph.Pair, answers rendered.Answers) (compared, others []*graph.Pair) {
 	for _, p := range pairs {
 		if p.Interest != graph.Unselected && needsEntry(p, answers) {
 			compared = append(compared, p)
@@ -152,7 +151,7 @@ func splitPairs(pairs []*graph.Pair, answers effect.Answers) (compared, others [
 	return compared, others
 }
 
-func needsEntry(p *graph.Pair, answers effect.Answers) bool {
+func needsEntry(p *graph.Pair, answers rendered.Answers) bool {
 	return !p.SameInput() || answers[p].Refused() || len(rendered.OverriddenOptions(p)) > 0
 }
 
@@ -177,7 +176,7 @@ func (r Request) judge(work *source.Tree, definitions dryrun.Definitions, compar
 	j.ArgoCD = r.argoCD
 	j.FiltersInGit = sync.OnceValue(func() []resourcefilter.Filter { return resourcefilter.FindAll(work.Paths(), work.ReadFile) })
 	j.Definitions = definitions
-	j.EarlierDefinitions = effect.EarlierDefinitions(compared, definitions)
+	j.EarlierDefinitions = rendered.EarlierDefinitions(compared, definitions)
 	return j
 }
 

@@ -10,7 +10,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
@@ -71,7 +70,7 @@ func Apps(ctx context.Context, pairs []*graph.Pair, o Options) ([]App, error) {
 	objects := make([][]manifest.Object, len(compared))
 	if o.Form == MaskedObjects {
 		for i, c := range compared {
-			additions[i] = effect.Additions(c)
+			additions[i] = rendered.Additions(c)
 			for _, edit := range additions[i].Edits {
 				objects[i] = append(objects[i], edit.After)
 			}

@@ -14,7 +14,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -30,7 +29,7 @@ type Search struct {
 	// OnlyGenerated traces only the values that look generated. Tracing all values of a large chart exceeds the limit of
 	// renders, and then masks most of them. The entries of Secrets, and what the detector finds, still count.
 	OnlyGenerated bool
-	Answers       effect.Answers
+	Answers       rendered.Answers
 	// Further holds values that the report shows besides the apps, such as one that an overlay overrides.
 	Further []any
 }

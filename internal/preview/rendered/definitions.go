@@ -1,4 +1,4 @@
-package effect
+package rendered
 
 import (
 	"bytes"
@@ -9,7 +9,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 )
 
@@ -33,7 +32,7 @@ func NewDefinitions(apps *graph.Graph, pairs, compared []*graph.Pair) dryrun.Def
 }
 
 // EarlierDefinitions finds the CRDs of the base: those of the compared apps, or else the ones that have not changed.
-func EarlierDefinitions(compared []*rendered.Comparison, now dryrun.Definitions) dryrun.Definitions {
+func EarlierDefinitions(compared []*Comparison, now dryrun.Definitions) dryrun.Definitions {
 	inApps := func(_ context.Context, group, kind string) (found []*dryrun.Definition) {
 		for _, c := range compared {
 			found = append(found, dryrun.FindIn(c.Before.Texts, group, kind)...)

@@ -1,6 +1,6 @@
 // Package effect passes the compared apps to package syncrisk, with what only their owners and neighbours show. Its results
 // are not masked.
-package effect
+package rendered
 
 import (
 	"context"
@@ -15,17 +15,16 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/appset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-type object = map[string]any
+type predictedObject = map[string]any
 
 // Predict returns the effect of each app. The answers are those about the Applications and sets themselves.
-func Predict(ctx context.Context, j syncrisk.Judge, apps []*rendered.Comparison, answers Answers) []syncrisk.Assessment {
+func Predict(ctx context.Context, j syncrisk.Judge, apps []*Comparison, answers Answers) []syncrisk.Assessment {
 	effects := make([]syncrisk.Assessment, len(apps))
-	_ = concurrent.Each(ctx, apps, func(i int, c *rendered.Comparison) {
+	_ = concurrent.Each(ctx, apps, func(i int, c *Comparison) {
 		if c.HasObjects() {
 			change := changeOf(ctx, c)
 			effects[i] = j.Objects(ctx, change)
@@ -38,7 +37,7 @@ func Predict(ctx context.Context, j syncrisk.Judge, apps []*rendered.Comparison,
 	return effects
 }
 
-func changeOf(ctx context.Context, c *rendered.Comparison) syncrisk.Change {
+func changeOf(ctx context.Context, c *Comparison) syncrisk.Change {
 	p := c.Pair
 	change := p.Change()
 	change.Before = c.Before.State()
@@ -58,13 +57,13 @@ func changeOf(ctx context.Context, c *rendered.Comparison) syncrisk.Change {
 		change.SkippingSecret = p.After.SkippingSecret()
 	}
 	if p.After == nil {
-		change.Deletion = func(tree object) syncrisk.Fate { return p.FateOfDeployed(ctx, tree) }
+		change.Deletion = func(tree predictedObject) syncrisk.Fate { return p.FateOfDeployed(ctx, tree) }
 	}
 	return change
 }
 
 // Additions returns the sync of a comparison from rendered.AsNew, without judging its objects.
-func Additions(c *rendered.Comparison) (s syncrisk.Assessment) {
+func Additions(c *Comparison) (s syncrisk.Assessment) {
 	objects, _ := manifest.Objects(c.After.WithoutCRDs()) // The comparison has the error.
 	for _, o := range objects {
 		s.Edits = append(s.Edits, syncrisk.Edit{ID: c.After.Place(o.ID), Change: manifest.Added, After: o})
@@ -73,7 +72,7 @@ func Additions(c *rendered.Comparison) (s syncrisk.Assessment) {
 }
 
 // UnknownLoss returns the risk of deleting an app or set whose objects are unknown.
-func UnknownLoss(ctx context.Context, c *rendered.Comparison) []syncrisk.Risk {
+func UnknownLoss(ctx context.Context, c *Comparison) []syncrisk.Risk {
 	f := c.Pair.FateOf(ctx, nil)
 	if f.IsFinal() || kubefields.Nested[bool](c.Before.Tree, "spec", "syncPolicy", "preserveResourcesOnDeletion") {
 		return nil

@@ -1,4 +1,4 @@
-package effect
+package rendered
 
 import (
 	"context"
@@ -39,7 +39,7 @@ func hasNewManifest(p *graph.Pair) bool {
 
 func askAboutDeclaration(ctx context.Context, server dryrun.Server, p *graph.Pair) dryrun.Answer {
 	change := dryrun.Change{Object: p.After.Tree}
-	var earlier object
+	var earlier predictedObject
 	if p.Before != nil {
 		earlier = p.Before.Tree
 	}

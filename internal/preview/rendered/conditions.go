@@ -1,10 +1,9 @@
-package effect
+package rendered
 
 import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 )
 
 // awaitCorrection adds a condition to the risks of an app's objects, if they follow from a manifest of the app or of an
@@ -23,7 +22,7 @@ func awaitCorrection(p *graph.Pair, objects []syncrisk.Object, answers Answers) 
 
 // noteTakeovers adds a condition to the loss of each object that passes to another app. If that app syncs first, the
 // object is its own, and the old app leaves it alone. An app that is only assumed takes no part.
-func noteTakeovers(apps []*rendered.Comparison, effects []syncrisk.Assessment) {
+func noteTakeovers(apps []*Comparison, effects []syncrisk.Assessment) {
 	type place struct {
 		cluster string
 		id      manifest.ID
