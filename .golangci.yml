@@ -105,7 +105,7 @@ linters:
           files:
             - "${config-path}/{cmd/kubectl-apl,config,internal,pkg,plugin/printer}/**"
             - "!**/internal/instances/run/**"
-            - "!**/internal/cluster/**"
+            - "!**/internal/cluster/*.go"
             - "!**/internal/controller/*.go"
             - "!**/internal/controller/instances/*.go"
             - "!**/internal/kube/apicheck/*.go"
@@ -215,6 +215,8 @@ linters:
             - "**/internal/model/submission/*.go"
             - "**/internal/valuesrepo/valuefile/*.go"
             - "**/pkg/values/*.go"
+            - "**/pkg/treediff/*.go"
+            - "**/pkg/yamltext/*.go"
             - "!$test"
           deny:
             - {pkg: log, desc: &pure "this package only takes and returns values"}

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"os"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -51,8 +52,26 @@ func TestServersLinkNoPreview(t *testing.T) {
 	}
 }
 
+// TestLinterPathsExist fails for a path in .golangci.yml that matches no file, since its rule would stop applying in silence.
+func TestLinterPathsExist(t *testing.T) {
+	repo := os.DirFS("../..")
+	settings, err := fs.ReadFile(repo, ".golangci.yml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	paths := regexp.MustCompile(`"!?\*\*/(\w+/[^"]+)"`).FindAllSubmatch(settings, -1)
+	if len(paths) == 0 {
+		t.Fatal("found no path")
+	}
+	for _, match := range paths {
+		if found, _ := fs.Glob(repo, string(match[1])); len(found) == 0 {
+			t.Errorf("no file matches %s", match[1])
+		}
+	}
+}
+
 func TestLayersAreEnforced(t *testing.T) {
-	const page = "| folder | its job | its part of `pkg/` |\n|---|---|---|\n| upper | a | gone |\n| lower | b | low |\n\n| other | c | |\n"
+	const page = "| folder | its job |\n|---|---|\n| upper | a |\n| lower | b |\n| gone | c |\n| pkg | d |\n\n| other | e |\n"
 	importing := func(name string) *fstest.MapFile {
 		return &fstest.MapFile{Data: []byte(`package p; import _ "` + module + name + `"`)}
 	}
@@ -62,27 +81,28 @@ func TestLayersAreEnforced(t *testing.T) {
 		"internal/lower/deep/a.go": importing("internal/upper"), "internal/lower/a_test.go": importing("plugin"),
 	}
 	want := []string{
+		"internal/gone is in the table of folders, but has no Go files",
 		"internal/lower/deep imports internal/upper, which is above it",
 		"internal/other needs a place in the table of folders",
-		"pkg/gone is in the table of folders, but has no Go files",
 		"pkg/low imports plugin, which is above it",
+		"pkg/low/inner imports internal/lower/deep, which is above it",
 	}
 	if diff := cmp.Diff(want, checkLayers(readLayers(page), readImports(t, repo))); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
 
-// readLayers returns the row of each folder of internal/ and each package of pkg/ in the table of folders, counted from 1.
+// readLayers returns the row of each folder of internal/ and of pkg/ in the table of folders, counted from 1.
 func readLayers(page string) map[string]int {
-	_, table, _ := strings.Cut(page, "| its part of `pkg/` |\n|---|---|---|\n")
+	_, table, _ := strings.Cut(page, "| folder | its job |\n|---|---|\n")
 	table, _, _ = strings.Cut(table, "\n\n")
 	rows := map[string]int{}
 	for i, row := range strings.Split(table, "\n") {
-		cells := strings.Split(row, "|")
-		rows["internal/"+strings.TrimSpace(cells[1])] = i + 1
-		for name := range strings.FieldsSeq(cells[3]) {
-			rows["pkg/"+name] = i + 1
+		folder := strings.TrimSpace(strings.Split(row, "|")[1])
+		if folder != "pkg" {
+			folder = "internal/" + folder
 		}
+		rows[folder] = i + 1
 	}
 	return rows
 }
@@ -91,11 +111,13 @@ func readLayers(page string) map[string]int {
 // a helper of tests.
 func folderOf(dir string) string {
 	parts := strings.Split(dir, "/")
-	isInTable := parts[0] == "pkg" || (parts[0] == "internal" && parts[1] != "test")
-	if !isInTable {
-		return ""
+	switch {
+	case parts[0] == "pkg":
+		return "pkg"
+	case parts[0] == "internal" && parts[1] != "test":
+		return "internal/" + parts[1]
 	}
-	return parts[0] + "/" + parts[1]
+	return ""
 }
 
 // readImports returns the packages of this module that each package imports, under any build tag and without its tests.

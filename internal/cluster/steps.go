@@ -1,5 +1,3 @@
-// Package steps changes a cluster one step at a time: read, decide, do one step, verify. It stores no progress, so an
-// interrupted run is completed by running it again.
 package cluster
 
 import (
@@ -9,6 +7,9 @@ import (
 	"fmt"
 	"time"
 )
+
+// A StepRunner changes a cluster one step at a time: read, decide, do one step, verify. It stores no progress, so an
+// interrupted run is completed by running it again.
 
 // FieldManager is the field manager of kubectl apl.
 const FieldManager = "kubectl-apl"

@@ -1,6 +1,6 @@
-// Package deepcopy copies trees of map[string]any and []any. A copy shares no map and no list with its tree, and has no
-// nil map. Decoded does the same for typed values, but keeps nil maps.
 package values
+
+// A copy of a tree shares no map and no list with the tree, and has no nil map.
 
 // Copy returns a copy with the same values.
 func Copy[T any](tree T) T { return CopyConverted(tree, func(value any) any { return value }) }

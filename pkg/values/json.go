@@ -1,4 +1,3 @@
-// Package jsonnum decodes JSON numbers as json.Number, because float64 loses the digits of large integers.
 package values
 
 import (
@@ -6,6 +5,8 @@ import (
 	"encoding/json"
 	"io"
 )
+
+// JSON numbers are decoded as json.Number, because float64 loses the digits of large integers.
 
 // NewJSONDecoder returns a decoder for callers that read a stream or check for trailing data.
 func NewJSONDecoder(r io.Reader) *json.Decoder {

@@ -1,4 +1,3 @@
-// Package tree reads, edits and compares values and objects by path. It is the internal complement of package values.
 package values
 
 import (

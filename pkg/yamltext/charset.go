@@ -1,4 +1,3 @@
-// Package charset detects invisible changes that shells, editors and web pages make to a text.
 package yamltext
 
 import (

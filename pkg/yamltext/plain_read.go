@@ -1,6 +1,3 @@
-// Package plainyaml reads and writes YAML with the results of sigs.k8s.io/yaml, which Helm and Kubernetes use. It has the
-// same parser and emitter, but skips that library's round trip through JSON. Where the round trip could change the result,
-// its functions report false, and the caller asks the library.
 package yamltext
 
 import (
@@ -11,6 +8,10 @@ import (
 
 	yamlv2 "go.yaml.in/yaml/v2"
 )
+
+// The plain functions read and write YAML with the results of sigs.k8s.io/yaml, which Helm and Kubernetes use. They have
+// the same parser and emitter, but skip that library's round trip through JSON. Where the round trip could change the result,
+// they report false, and the caller asks the library.
 
 // maxDepth stays below the 10,000 levels at which the JSON decoder gives up.
 const maxDepth = 9_000

@@ -1,4 +1,5 @@
-// Package yamltext finds the lines of a key and the end of an entry in a YAML text, without parsing it.
+// Package yamltext works on YAML as text: its encoding and line ends, its documents and aliases, and the lines of a key.
+// It also reads and writes plain YAML faster than the library does.
 package yamltext
 
 import (

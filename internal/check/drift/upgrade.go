@@ -1,6 +1,3 @@
-// Package upgrade finds what a change does to the overrides of an app: the keys that a new chart stops reading or whose
-// defaults it changes, and the new keys that no chart reads. Its findings have no app, and the caller may move them to
-// another file.
 package drift
 
 import (
@@ -19,6 +16,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
+
+// The findings of an Upgrade have no app, and the caller may move them to another file.
 
 type object = map[string]any
 

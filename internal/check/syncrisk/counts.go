@@ -1,4 +1,3 @@
-// Package gate counts the objects that were judged.
 package syncrisk
 
 import "github.com/kubectl-apl/kubectl-apl/pkg/finding"

@@ -1,4 +1,5 @@
-// Package liveapps looks up Applications in a cluster, and finds other controllers that write to those Applications.
+// Package liveapps looks up Applications in a cluster, and finds other controllers that write to those Applications,
+// such as apl-operator.
 package liveapps
 
 import (

@@ -1,5 +1,3 @@
-// Package operator checks whether apl-operator is running. A running operator reapplies every Application about every
-// five minutes, which can undo a change. Each command decides whether that is an error or a warning.
 package liveapps
 
 import (
@@ -11,6 +9,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
+
+// A running apl-operator reapplies every Application about every five minutes, which can undo a change. Each command
+// decides whether that is an error or a warning.
 
 // OperatorManager is the field manager under which the operator applies Applications.
 const OperatorManager = "apl-operator"

@@ -1,5 +1,5 @@
 // Package synced decides whether an app that Argo CD shows as Synced really runs the values and the chart of that
-// commit. Every wait, kubectl apl status and apl-controller ask it.
+// commit. Every wait, kubectl apl status and apl-controller ask it. The package also has the waits for Argo CD after a push.
 //
 // If the API server rejects a dry run of the server-side diff, Argo CD shows the error only until its next comparison.
 // That comparison takes an empty diff from the cache and reports Synced, without a sync. So Synced counts only if the

@@ -1,5 +1,3 @@
-// Package rootapp refreshes Applications after a push, and waits until Argo CD has read the commit. Without a refresh,
-// Argo CD keeps using the previous commit until its next poll. The package never starts a sync.
 package synced
 
 import (
@@ -13,6 +11,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 )
+
+// The waits refresh Applications after a push. Without a refresh, Argo CD keeps using the previous commit until its next
+// poll. They never start a sync.
 
 // ErrTimeout is wrapped when Argo CD does not catch up in time. The wrapping error lists the Applications' states.
 var ErrTimeout = errors.New("timed out")

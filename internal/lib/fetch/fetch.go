@@ -1,5 +1,6 @@
 // Package fetch holds what the downloads of one command share: the indexes that it has, the repositories that have not
 // answered, and its progress. A command opens several chart stores and git clients, so all this travels in the context.
+// The package also decides which URLs get the user's credentials, and ends a transfer that has stalled.
 package fetch
 
 import (

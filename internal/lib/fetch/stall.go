@@ -1,4 +1,3 @@
-// Package stall ends a git transfer that has stopped making progress, and lets a slow one go on.
 package fetch
 
 import (

@@ -1,4 +1,3 @@
-// Package trust limits which URLs get the user's credentials when repos and charts are fetched.
 package fetch
 
 // Trust decides which URLs get credentials. The zero value is for URLs that the user has written, and allows all.

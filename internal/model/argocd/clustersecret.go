@@ -1,4 +1,3 @@
-// Package clustersecret reads the clusters that Argo CD knows from their Secrets, without their credentials.
 package argocd
 
 import (

@@ -1,5 +1,3 @@
-// Package compareoptions reads and extends resource.compareoptions of argocd-cm. One of these options keeps the root
-// app from stalling (docs/design/argocd.md).
 package argocd
 
 import (
@@ -8,6 +6,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
+
+// One of the options in resource.compareoptions of argocd-cm keeps the root app from stalling (docs/design/argocd.md).
 
 const (
 	// SettingsConfigMap holds the options under Key.

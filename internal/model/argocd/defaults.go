@@ -1,5 +1,3 @@
-// Package appspec reads fields of an Application as Argo CD does: defaults, revisions, parameters and watched paths.
-// It needs no cluster.
 package argocd
 
 import (

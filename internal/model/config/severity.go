@@ -1,4 +1,3 @@
-// Package severity gives findings the severities that .apl.yaml sets for their rules.
 package config
 
 import (

@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 )
 
-// step is a handover step in the form that package steps runs. The Adopt step has no Write, because it only waits.
+// step is a handover step in the form that cluster.StepRunner runs. The Adopt step has no Write, because it only waits.
 type step = cluster.Step[StepName]
 
 // pendingSteps returns the remaining steps for an app. Run only the first, then read the cluster again.

@@ -1,5 +1,3 @@
-// Package effect passes the compared apps to package syncrisk, with what only their owners and neighbours show. Its results
-// are not masked.
 package rendered
 
 import (
@@ -18,6 +16,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/render/appset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
+
+// The compared apps are passed to package syncrisk, with what only their owners and neighbours show. The results are not masked.
 
 type predictedObject = map[string]any
 

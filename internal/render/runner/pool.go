@@ -1,5 +1,3 @@
-// Package worker runs jobs in child processes, for code that cannot be stopped or can end its process. A worker gets
-// one job at a time through its standard input, and exits when that closes, so it does not outlive a killed parent.
 package runner
 
 import (
@@ -15,6 +13,9 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
 )
+
+// A worker is a child process for code that cannot be stopped, or that can end its process. It gets one job at a time
+// through its standard input, and exits when that closes, so it does not outlive a killed parent.
 
 // Limits bounds one job.
 type Limits struct {

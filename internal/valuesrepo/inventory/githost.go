@@ -1,5 +1,3 @@
-// Package githost finds the platform apps that serve the values repo. They should stay inline: Argo CD cannot restore a
-// git server whose values it has to read from that same server.
 package inventory
 
 import (
@@ -13,6 +11,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
+
+// The platform apps that serve the values repo should stay inline: Argo CD cannot restore a git server whose values it has
+// to read from that same server.
 
 // RuleGitHost is the rule of findings about such an app that moves, or has moved, to git.
 const RuleGitHost = "git-host-moved"

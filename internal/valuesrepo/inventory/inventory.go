@@ -1,5 +1,6 @@
 // Package inventory lists the apps of a values repo and reads each app's Application and two value files. It reads
-// through a function that the caller supplies, and leaves validation to package check.
+// through a function that the caller supplies, and leaves validation to package check. It also finds the app that a
+// name means, and files outside the standard layout.
 package inventory
 
 import (

@@ -1,5 +1,3 @@
-// Package excepted ties each exception in .apl.yaml to the value that git has. An exception names only a place and a
-// rule, so by itself it would also admit a later password at that place, and would lose a value that moves.
 package scan
 
 import (
@@ -15,6 +13,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
+
+// A Guard ties each exception in .apl.yaml to the value that git has. An exception names only a place and a rule, so by
+// itself it would also admit a later password at that place, and would lose a value that moves.
 
 // RuleExceptedChanged is the rule of the finding for another value at an excepted place.
 const RuleExceptedChanged = "secret-changed"

@@ -1,5 +1,3 @@
-// Package enabled reports whether the settings in a values repo enable an app. Unlike internal/valuesrepo/settings, it also reads
-// env/apps. The console edits that folder, and the operator reads it as long as it exists.
 package settings
 
 import (
@@ -12,6 +10,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
+
+// EnabledFlags also reads env/apps. The console edits that folder, and the operator reads it as long as it exists.
 
 // EnabledFlags holds the settings of one revision of a repo.
 type EnabledFlags struct {

@@ -1,5 +1,3 @@
-// Package appflags reads the app flags in env/settings/cluster.yaml, where upstream plans to keep them
-// (spec.apps.<name>.enabled, apl-core issue 3581). The packages below it read the platform's other inputs.
 package settings
 
 import (
@@ -7,6 +5,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
+
+// Upstream plans to keep the flags of the apps in env/settings/cluster.yaml, as spec.apps.<name>.enabled (apl-core issue 3581).
 
 // ClusterFile is the platform's file of cluster settings.
 const ClusterFile = "env/settings/cluster.yaml"

@@ -1,5 +1,3 @@
-// Package omitted reads and writes the comments in which a managed file keeps the platform's values of removed keys. They
-// begin the file's body, so its digest covers them.
 package valuefile
 
 import (
@@ -9,6 +7,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
+
+// A managed file keeps the platform's values of removed keys in comments. They begin the file's body, so its digest covers them.
 
 // OmittedIntro begins each comment. A JSON object follows, with the key's path and its value.
 const OmittedIntro = "# Removed by overrides.yaml: "

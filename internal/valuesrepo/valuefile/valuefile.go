@@ -1,5 +1,5 @@
 // Package valuefile writes and reads the header comments of an app's two value files. The managed header records the
-// inputs and a digest of the body. The package does not parse values.
+// inputs and a digest of the body. The values of removed keys follow the header, as comments.
 package valuefile
 
 import (

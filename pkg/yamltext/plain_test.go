@@ -68,7 +68,7 @@ func TestWriteAgreesWithLibrary(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) { compareWritten(t, anyValue(2).Draw(t, "value")) })
 }
 
-// Package values holds Digits to the library, and package manifest holds IntOrFloat to Argo CD.
+// The tests of package values hold Digits to the library, and those of package manifest hold IntOrFloat to Argo CD.
 func TestFloatAgreesWithLibrary(t *testing.T) {
 	for _, number := range []string{"1", "-0", "-0.0", "1.50", "1e21", "1e-7", "0777", "9007199254740993", "18446744073709551615", "18446744073709551616"} {
 		text := fmt.Appendf(nil, "a: [%s]", number)

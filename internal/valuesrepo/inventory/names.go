@@ -1,8 +1,3 @@
-// Package appname finds the app that a user means. An app has three names, which are tried in this order:
-// namespace/release, the name of its Application, and its release name.
-//
-// A namespace or a part of a name is only ever suggested. Otherwise, removing harbor a second time would remove the
-// database that is left in its namespace.
 package inventory
 
 import (
@@ -14,6 +9,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
+
+// An app has three names, which are tried in this order: namespace/release, the name of its Application, and its release name.
+//
+// A namespace or a part of a name is only ever suggested. Otherwise, removing harbor a second time would remove the
+// database that is left in its namespace.
 
 // maxListed limits the apps that a message lists.
 const maxListed = 8

@@ -1,4 +1,3 @@
-// Package helmdiff finds the keys whose effective values differ between Helm 3 and Helm 4.
 package helmtemplate
 
 import (

@@ -1,5 +1,3 @@
-// Package repofiles finds files of a values repo outside the standard layout: renamed files, and files in the
-// platform's own folders.
 package inventory
 
 import (
