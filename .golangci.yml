@@ -157,6 +157,7 @@ linters:
             - github.com/google/go-jsonnet
             - github.com/itchyny/gojq
             - github.com/mattn/go-runewidth
+            - github.com/moby/sys/atomicwriter
             - github.com/open-policy-agent/cert-controller
             - github.com/opencontainers/image-spec
             - github.com/prometheus/client_golang

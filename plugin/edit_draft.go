@@ -8,7 +8,6 @@ import (
 
 	"k8s.io/kubectl/pkg/cmd/util/editor"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
@@ -40,7 +39,7 @@ func (d *draft) open(problem string) error {
 	if err != nil {
 		return fmt.Errorf("read the edited text: %w", err)
 	}
-	d.text = yamltext.LF(render.AsUTF8(saved))
+	d.text = yamltext.LF(yamltext.AsUTF8(saved))
 	for bytes.HasPrefix(d.text, []byte(headerMark)) {
 		_, d.text, _ = bytes.Cut(d.text, []byte("\n"))
 	}

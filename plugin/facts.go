@@ -19,8 +19,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // namedRecording is a recording in the repo, with a function that reads a file of the repo.
@@ -140,6 +140,6 @@ func addKind(o *facts.Cluster, kind, name string, text []byte) (int, error) {
 }
 
 func objectsOfKind(kind, name string, text []byte) ([]manifest.Object, error) {
-	objects, err := manifest.Objects([]manifest.Text{{Source: name, Content: string(render.AsUTF8(text))}})
+	objects, err := manifest.Objects([]manifest.Text{{Source: name, Content: string(yamltext.AsUTF8(text))}})
 	return group.Where(objects, func(o manifest.Object) bool { return o.ID.Kind == kind }), err
 }

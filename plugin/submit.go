@@ -8,7 +8,6 @@ import (
 	"io"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -149,10 +148,8 @@ func (o *submitOptions) readValues(name string, r io.Reader) error {
 		return fmt.Errorf("-f %s: larger than the %d KiB that a ConfigMap holds", name, maxSubmission>>10)
 	case strings.TrimSpace(string(data)) == "":
 		return fmt.Errorf("-f %s: it is empty; to remove all custom values, submit a file with only a comment", name)
-	case yamltext.IsUTF16(data):
-		return fmt.Errorf("-f %s: %s", name, yamltext.UTF16Message)
-	case !utf8.Valid(data):
-		return fmt.Errorf("-f %s: not valid UTF-8; save it as UTF-8", name)
+	case yamltext.CheckUTF8(data) != nil:
+		return fmt.Errorf("-f %s: %w", name, yamltext.CheckUTF8(data))
 	case strings.Contains(string(data), "\u0085"): // a server-side apply reads it as a line break, and folds it
 		return fmt.Errorf("-f %s: it has the control character U+0085, which the cluster would alter; remove it", name)
 	default:

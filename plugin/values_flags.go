@@ -14,7 +14,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
@@ -97,7 +96,7 @@ func (o *valuesOptions) parseSetFile(ctx context.Context, argument string, reque
 		reader = opened
 	}
 	data, err := io.ReadAll(io.LimitReader(interruptible{ctx, reader}, maxSetFile+1))
-	text := yamltext.LF(render.AsUTF8(data))
+	text := yamltext.LF(yamltext.AsUTF8(data))
 	switch {
 	case err != nil:
 		return fmt.Errorf("--set-file %s: cannot read %s: %w", name, file, repotree.WithoutPath(err))

@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // oddLine returns the offset of the first line at which Argo CD may split documents differently from package stream, or
@@ -30,7 +31,7 @@ func oddLine(text []byte) int {
 // can happen only at a line that oddLine finds, or at a document that follows a JSON document. The argument is the line
 // of such a document, or 0.
 func (m *manifestReader) checkSplitting(unparted int) {
-	text := bytes.TrimPrefix(m.text, []byte("\ufeff"))
+	text := yamltext.AsUTF8(m.text)
 	odd := oddLine(text)
 	if m.incomplete || odd < 0 && unparted == 0 {
 		return

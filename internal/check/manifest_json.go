@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // json checks that a .json file contains exactly one JSON value, as Argo CD requires. It reports whether reading can
@@ -15,7 +16,7 @@ func (m *manifestReader) json() bool {
 	if !strings.HasSuffix(m.path, ".json") {
 		return true
 	}
-	text := bytes.TrimPrefix(m.text, []byte("\ufeff"))
+	text := yamltext.AsUTF8(m.text)
 	mark := len(m.text) - len(text)
 	decoder := json.NewDecoder(bytes.NewReader(text))
 	var first json.RawMessage

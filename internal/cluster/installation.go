@@ -74,7 +74,7 @@ func (c *Client) configMap(ctx context.Context, namespace string, out *ArgoCD) e
 	out.InstallationID = settings["installationID"]
 	out.CompareOptions = settings["resource.compareoptions"]
 	for _, key := range []string{"repositories", "repository.credentials", "helm.repositories"} {
-		if later, _ := argocd.AtLeast(out.Version, 3, 0); later || settings[key] == "" {
+		if later, _ := argocd.IsVersion3(out.Version); later || settings[key] == "" {
 			continue // Argo CD 3.0 and later ignore these keys
 		}
 		urls, err := argocd.RepositoryURLs(settings[key])

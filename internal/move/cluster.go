@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/preflight"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
 )
@@ -39,7 +40,7 @@ func (d Deps) ResolveHelm(ctx context.Context, major helmversion.Major, recorded
 			return HelmOf(major, ""), err
 		}
 	}
-	if _, known := argocd.AtLeast(version, 0, 0); !known {
+	if _, err := argoversion.Parse(version); err != nil {
 		d.Warn("cannot read the version of Argo CD, so Helm 3 is assumed; set --helm")
 	}
 	return HelmOf(major, version), nil

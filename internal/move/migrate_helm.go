@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/migrate"
@@ -54,7 +54,7 @@ func (m *migration) planHelmSetting(ctx context.Context, plan *migrate.Plan) err
 // foundHelm returns the Helm that Argo CD runs, or helmversion.Auto if that is unknown. Without Argo CD's version, a request for
 // Helm 4 stands for it.
 func (m *migration) foundHelm() helmversion.Major {
-	if _, isKnown := argocd.AtLeast(m.input.ArgoCD, 0, 0); isKnown {
+	if _, err := argoversion.Parse(m.input.ArgoCD); err == nil {
 		return HelmOf(AutoHelm, m.input.ArgoCD)
 	}
 	if m.helm.Is4() {

@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // accountForFiles returns an entry for each changed file that an app could deploy, but that no app reads. It adds the
@@ -86,7 +87,7 @@ func omissionOf(apps *graph.Graph, l graph.Ledger, name string) (graph.Omission,
 		return omission, true
 	}
 	text, _ := apps.Work.Tree.ReadFile(name) // A removed file is no manifest.
-	if !changeset.IsManifest(render.AsUTF8(text)) || render.IsKustomization(path.Base(name)) {
+	if !changeset.IsManifest(yamltext.AsUTF8(text)) || render.IsKustomization(path.Base(name)) {
 		return graph.Omission{}, false
 	}
 	for _, base := range render.KustomizationFiles() {

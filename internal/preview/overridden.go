@@ -18,6 +18,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 const ruleOverridden = "change-overridden"
@@ -143,7 +144,7 @@ func (c *description) traceFiles(ctx context.Context, files []string) {
 			continue
 		}
 		for _, file := range files {
-			for _, o := range lines.Overridden(ctx, file, render.AsUTF8(c.apps.Base.Tree.Peek(file))) {
+			for _, o := range lines.Overridden(ctx, file, yamltext.AsUTF8(c.apps.Base.Tree.Peek(file))) {
 				c.overridden = append(c.overridden, rendered.Overridden{
 					Key: o.Field, Object: o.Object.Kind + " " + c.mask.ID(o.Object).Name,
 					Edited: rendered.Location{File: o.Edited.File, Line: o.Edited.Line},

@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // Subject is the field of a rendered object that a finding is about. Nothing in it is masked.
@@ -76,7 +77,7 @@ func (m *manifestFinder) load(ctx context.Context) []*linesearch.Index {
 func linesOf(ctx context.Context, n *graph.Node, in *graph.Input) (linesearch.App, error) {
 	read := func(file string) ([]byte, error) {
 		text, err := n.Side.Tree.ReadFile(file)
-		return render.AsUTF8(text), err
+		return yamltext.AsUTF8(text), err
 	}
 	return rendered.Lines(ctx, n, in, read, nil)
 }

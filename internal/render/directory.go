@@ -13,8 +13,6 @@ import (
 	"strings"
 
 	"github.com/gobwas/glob"
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/yaml"
 
@@ -24,6 +22,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/jsonnet"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // maxManifests is the most bytes that Argo CD reads from the manifests of one source, by default.
@@ -113,7 +112,7 @@ func (s *loading) readManifest(name string) []File {
 		s.fail(err)
 		return nil
 	}
-	text = AsUTF8(text)
+	text = yamltext.AsUTF8(text)
 	if bytes.Contains(text, []byte(argocd.SkipMarker)) {
 		return nil
 	}
@@ -121,12 +120,6 @@ func (s *loading) readManifest(name string) []File {
 }
 
 func (f File) isJsonnet() bool { return path.Ext(f.Name) == ".jsonnet" }
-
-// AsUTF8 decodes a file by its byte order mark, as Argo CD does. It replaces what it cannot decode.
-func AsUTF8(text []byte) []byte {
-	text, _, _ = transform.Bytes(unicode.BOMOverride(transform.Nop), text)
-	return text
-}
 
 // render returns one document for each object, as JSON.
 func (d *directory) render(ctx context.Context, _ Options) ([]chart.Document, error) {

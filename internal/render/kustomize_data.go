@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // SecretEntry is a value that a generator of Kustomize reads from this repo, and puts into a Secret.
@@ -71,7 +72,7 @@ func (g *secretGenerator) literals(sources []string) (entries []SecretEntry) {
 // Variables returns the lines NAME=VALUE of a file that a generator lists under envs.
 func (f File) Variables() (entries []SecretEntry) {
 	number := 0
-	for line := range strings.Lines(string(AsUTF8(f.Text))) {
+	for line := range strings.Lines(string(yamltext.AsUTF8(f.Text))) {
 		number++
 		name, value, isSet := strings.Cut(strings.TrimSpace(line), "=")
 		endsBase64 := value == "=" // The name is then a part of a value of several lines.

@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/stream"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // Document is a document of a file of manifests or patches. A list, as a JSON patch is, stands below the key "patch", so that
@@ -37,7 +38,7 @@ var startsList = regexp.MustCompile(`\A(\s*#.*\n)*\s*(-\s|\[)`)
 // next one is read.
 func (f File) Documents() iter.Seq[Document] {
 	return func(yield func(Document) bool) {
-		text := AsUTF8(f.Text)
+		text := yamltext.AsUTF8(f.Text)
 		documents := stream.New(f.Name, bytes.NewReader(text), 2*len(text)+1)
 		for {
 			doc, err := documents.Next()

@@ -152,8 +152,8 @@ func encodeJSON(tree any) ([]byte, error) {
 // Numbers become json.Number. It returns nil for an empty document. It returns an *Error, which quotes no value, if the
 // text is invalid, is not a map, or has more than 512 levels of nesting.
 func DecodeObject(name string, text []byte) (map[string]any, error) {
-	if err := checkEncoding(name, text); err != nil {
-		return nil, err
+	if err := yamltext.CheckUTF8(text); err != nil {
+		return nil, encodingError(name, string(text), err)
 	}
 	return decodeWithin(name, string(text), MaxSize, maxObjectDepth)
 }
@@ -177,8 +177,8 @@ func normalise(name string, text []byte) (string, error) {
 	if len(text) > MaxSize {
 		return "", &Error{Name: name, Message: fmt.Sprintf("the YAML is larger than %d MiB", MaxSize>>20)}
 	}
-	if err := checkEncoding(name, text); err != nil {
-		return "", err
+	if err := yamltext.CheckUTF8(text); err != nil {
+		return "", encodingError(name, string(text), err)
 	}
 	clean := strings.TrimPrefix(string(text), "\ufeff")
 	if strings.HasPrefix(clean, "\ufeff") {
@@ -190,21 +190,12 @@ func normalise(name string, text []byte) (string, error) {
 	return clean, nil
 }
 
-func checkEncoding(name string, text []byte) error {
-	switch {
-	case yamltext.IsUTF16(text):
-		return errorAt(name, 1, 1, yamltext.UTF16Message)
-	case !utf8.Valid(text):
-		return invalidUTF8(name, string(text))
-	}
-	return nil
-}
-
-func invalidUTF8(name, text string) *Error {
+// encodingError places an error of yamltext.CheckUTF8 at the first byte that is zero or invalid.
+func encodingError(name, text string, err error) *Error {
 	line, column := 1, 1
 	for len(text) > 0 {
 		r, size := utf8.DecodeRuneInString(text)
-		if r == utf8.RuneError && size == 1 {
+		if r == 0 || (r == utf8.RuneError && size == 1) {
 			break
 		}
 		column++
@@ -213,7 +204,7 @@ func invalidUTF8(name, text string) *Error {
 		}
 		text = text[size:]
 	}
-	return errorAt(name, line, column, "the text is not UTF-8; save it as UTF-8")
+	return errorAt(name, line, column, "%s", err)
 }
 
 // otherBreaks are the line breaks of YAML 1.1 other than LF. Parsers count them, so their line numbers do not match a

@@ -6,10 +6,9 @@ import (
 	yamlv3 "go.yaml.in/yaml/v3"
 )
 
-// MayHaveAliases reports whether the text may contain both an anchor and an alias.
+// MayHaveAliases reports whether a UTF-8 text may contain both an anchor and an alias.
 func MayHaveAliases(text string) bool {
-	isUTF16 := IsUTF16([]byte(text[:min(len(text), 4)]))
-	return isUTF16 || mayHold(text, '&') && mayHold(text, '*')
+	return mayHold(text, '&') && mayHold(text, '*')
 }
 
 // mayHold reports whether the text may contain an anchor (mark '&') or an alias (mark '*'). Only a mark that starts a

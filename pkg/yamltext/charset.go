@@ -6,25 +6,6 @@ import (
 	"unicode"
 )
 
-// UTF16Message is the error message, with the next step, for UTF-16 text.
-const UTF16Message = "the text is UTF-16, as a Windows shell writes it; save it as UTF-8"
-
-// ByteOrderMark is what some Windows programs write at the start of a UTF-8 file.
-const ByteOrderMark = "\ufeff"
-
-// IsUTF16 recognises UTF-16 by its byte order mark, or by the zero bytes of its first two characters.
-func IsUTF16(text []byte) bool {
-	if len(text) < 4 {
-		return string(text) == "\xff\xfe" || string(text) == "\xfe\xff"
-	}
-	mark := string(text[:2])
-	hasMark := mark == "\xff\xfe" || mark == "\xfe\xff"
-	evenAreZero := text[0] == 0 && text[2] == 0
-	oddAreZero := text[1] == 0 && text[3] == 0
-	zerosAlternate := evenAreZero != oddAreZero // as in ASCII text that is encoded as UTF-16
-	return hasMark || zerosAlternate
-}
-
 // Pasted checks an unquoted YAML scalar for signs of pasting from a web page, such as a code fence or a typographic
 // quote. It returns an error message, or "" if it finds nothing.
 func Pasted(scalar string) string {

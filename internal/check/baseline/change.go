@@ -81,7 +81,7 @@ func (s *side) file(name string) file {
 	}
 	return s.files.Get(name, func() file {
 		data, err := s.read(name)
-		return file{text: string(yamltext.LF(render.AsUTF8(data))), exists: err == nil}
+		return file{text: string(yamltext.LF(yamltext.AsUTF8(data))), exists: err == nil}
 	})
 }
 

@@ -2,43 +2,28 @@ package preflight
 
 import (
 	"slices"
-	"strconv"
 	"strings"
+
+	"k8s.io/apimachinery/pkg/util/version"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// firstMinor is the first minor version of Argo CD 2 that supports spec.sources with $ref value files.
-const firstMinor = 6
-
 // version checks that Argo CD supports spec.sources. Older versions drop that field, so the app would lose its values.
 func (c *checker) version() {
 	if c.Cluster == nil || c.Cluster.ArgoCD.Version == "" {
 		return // reportUnchecked explains why the version is unknown
 	}
-	version := c.Cluster.ArgoCD.Version
-	major, minor, ok := parseVersion(version)
+	text := c.Cluster.ArgoCD.Version
+	running, err := version.ParseGeneric(text)
 	switch {
-	case !ok:
-		c.add(finding.Warning, RuleVersion, "check that it is 2.6 or newer", "cannot parse Argo CD version %q", version)
-	case major < 2 || major == 2 && minor < firstMinor:
-		c.add(finding.Error, RuleVersion, "upgrade Argo CD first", "Argo CD %s does not support spec.sources (added in 2.6)",
-			version)
+	case err != nil:
+		c.add(finding.Warning, RuleVersion, "check that it is 2.6 or newer", "cannot parse Argo CD version %q", text)
+	case running.LessThan(version.MajorMinor(2, 6)):
+		c.add(finding.Error, RuleVersion, "upgrade Argo CD first", "Argo CD %s does not support spec.sources (added in 2.6)", text)
 	}
-}
-
-// parseVersion returns the major and minor numbers of a version such as v3.2.11 or 2.6.0-rc1.
-func parseVersion(text string) (major, minor int, ok bool) {
-	first, rest, _ := strings.Cut(strings.TrimPrefix(text, "v"), ".")
-	second, _, _ := strings.Cut(rest, ".")
-	major, err := strconv.Atoi(first)
-	if err != nil {
-		return 0, 0, false
-	}
-	minor, err = strconv.Atoi(second)
-	return major, minor, err == nil
 }
 
 // rootApp warns if the root app combines RespectIgnoreDifferences with ServerSideDiff. The first option makes the root

@@ -81,7 +81,7 @@ func readDraft(ctx context.Context, repo Repo, name string, path treediff.Path) 
 		return App{}, nil, fmt.Errorf("only App Platform's own apps have one file for their overrides; edit an object of %s as KIND/NAME, or one value with --path", a.Name)
 	}
 	if len(path) == 0 {
-		return a, yamltext.LF(bytes.TrimPrefix(a.last().Text, []byte(yamltext.ByteOrderMark))), nil
+		return a, yamltext.LF(yamltext.AsUTF8(a.last().Text)), nil
 	}
 	text, err := valueText(ctx, a, path)
 	return a, text, err

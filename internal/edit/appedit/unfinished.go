@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/moby/sys/atomicwriter"
+
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
@@ -60,11 +62,7 @@ func (r OverrideRequest) noteUnfinished(repo *gitrepo.Repo) error {
 	if len(note.Files) == 0 { // The run only pushes, so an earlier note still describes the commit.
 		return nil
 	}
-	path := unfinishedFile(repo)
-	if err := os.WriteFile(path+".new", []byte(phrase.JSON(note)), 0o600); err != nil {
-		return err
-	}
-	return os.Rename(path+".new", path)
+	return atomicwriter.WriteFile(unfinishedFile(repo), []byte(phrase.JSON(note)), 0o600)
 }
 
 // readUnfinished returns the note that noteUnfinished wrote for command. It returns an empty note if the last edit has

@@ -6,12 +6,13 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"crypto/rand"
 	_ "embed"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
+
+	"github.com/moby/sys/atomicwriter"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
@@ -122,7 +123,7 @@ func (r *Result) update(dir string, files, targets map[string]string) error {
 		case files[name] == "" && targets[name] == "":
 			err = os.Remove(file)
 		case files[name] != "" && files[name] != ours[name]:
-			err = replaceFile(file, []byte(files[name]), 0o644)
+			err = atomicwriter.WriteFile(file, []byte(files[name]), 0o644)
 		}
 		// The server resolves "./" from the workspace's root, and matches a pattern against the end of a file's path.
 		if targets[name] != "" {
@@ -130,16 +131,6 @@ func (r *Result) update(dir string, files, targets map[string]string) error {
 		}
 	}
 	return err
-}
-
-// replaceFile writes a file atomically.
-func replaceFile(file string, data []byte, mode fs.FileMode) error {
-	temp := file + "." + rand.Text()
-	defer os.Remove(temp) //nolint:errcheck // It only exists after another error.
-	if err := os.WriteFile(temp, data, mode); err != nil {
-		return err
-	}
-	return os.Rename(temp, file)
 }
 
 // fileOf is unique, because neither part of an ID can have an underscore.

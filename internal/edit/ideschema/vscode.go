@@ -14,6 +14,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/moby/sys/atomicwriter"
 	"github.com/tailscale/hujson"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
@@ -69,15 +70,16 @@ var errorPlace = regexp.MustCompile(`line \d+, column \d+`)
 // parse parses s.text into s.root, and detects the file's line ending and indentation. It points s.schemas at the
 // yaml.schemas setting, which it adds if the file lacks it.
 func (s *settings) parse() (err error) {
+	if err := yamltext.CheckUTF8(s.text); err != nil {
+		return err
+	}
 	switch {
-	case yamltext.IsUTF16(s.text):
-		return errors.New(yamltext.UTF16Message)
 	case len(s.text) > maxSettings:
 		return fmt.Errorf("it is larger than %d MiB", maxSettings>>20)
 	case bytes.Count(s.text, []byte("\r")) > bytes.Count(s.text, []byte("\r\n")): // The parser does not end a comment at a lone CR.
 		return errors.New("a line ends in CR alone, instead of LF or CRLF")
 	}
-	text := strings.TrimPrefix(string(s.text), yamltext.ByteOrderMark)
+	text := string(yamltext.AsUTF8(s.text))
 	s.newline = "\n"
 	if strings.Contains(text, "\r\n") {
 		s.newline = "\r\n"
@@ -199,5 +201,5 @@ func writeSettings(tree *repotree.Tree, schemas map[string]string) error {
 	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
 		return err
 	}
-	return replaceFile(file, text, s.mode)
+	return atomicwriter.WriteFile(file, text, s.mode)
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // This file checks the text of the files that are no layers of values: manifests, patches, kustomizations, and what generators read.
@@ -85,7 +86,7 @@ func (v *validator) textFiles(entries []preview.Entry) (sorted []*textFile) {
 			continue
 		}
 		if text, err := work.ReadFile(name); err == nil { // It can be deleted, or in another repo.
-			files[name].Text = render.AsUTF8(text)
+			files[name].Text = yamltext.AsUTF8(text)
 			sorted = append(sorted, files[name])
 		}
 	}

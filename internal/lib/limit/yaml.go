@@ -4,6 +4,7 @@ import (
 	"errors"
 	"io"
 	"strings"
+	"unicode/utf8"
 
 	yamlv3 "go.yaml.in/yaml/v3"
 
@@ -20,6 +21,9 @@ const (
 // YAML returns an error if a parser would need too much memory for a text of YAML or JSON documents. It takes linear
 // time, and does not check the syntax.
 func YAML(text string) error {
+	if !utf8.ValidString(text) { // The parsers decode UTF-16 by its byte order mark.
+		text = string(yamltext.AsUTF8([]byte(text)))
+	}
 	if len(text) > maxEntries {
 		if _, most := Entries(text); most > maxEntries {
 			return Errorf("a document of more than %d keys and list items", maxEntries)

@@ -15,17 +15,3 @@ func TestBundledHelm(t *testing.T) {
 		}
 	}
 }
-
-func TestAtLeast(t *testing.T) {
-	for _, tc := range []struct {
-		version   string
-		is, known bool
-	}{
-		{"v2.6.0", true, true}, {"v2.5.9", false, true}, {"v3.0.0-rc1", true, true}, {"v2.10.1", true, true},
-		{"stable", false, false}, {"", false, false}, {"v3", false, false}, {"v3.x", false, false},
-	} {
-		if is, known := argocd.AtLeast(tc.version, 2, 6); is != tc.is || known != tc.known {
-			t.Errorf("%q: %v, %v", tc.version, is, known)
-		}
-	}
-}

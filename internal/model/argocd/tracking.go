@@ -36,7 +36,7 @@ func ParseMethod(text string) (Method, error) {
 // DefaultMethod returns the default tracking method of an Argo CD version: ByLabel before 3.0, and ByAnnotation from
 // 3.0 on. The second result is false if the version cannot be parsed.
 func DefaultMethod(version string) (m Method, known bool) {
-	later, known := AtLeast(version, 3, 0)
+	later, known := IsVersion3(version)
 	if later {
 		return ByAnnotation, known
 	}

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"io"
 	"strings"
-	"unicode/utf8"
 
 	"go.yaml.in/yaml/v3"
 
@@ -16,7 +15,7 @@ import (
 
 // documents parses text and reads its first non-empty YAML document. A second one is reported as a problem.
 func (r *reader) documents(text []byte) {
-	if yamltext.IsUTF16(text) || !utf8.Valid(text) { // reject UTF-16, which the parser would accept
+	if yamltext.CheckUTF8(text) != nil { // The parser would accept UTF-16.
 		r.problems = append(r.problems, syntaxProblem(text))
 		return
 	}

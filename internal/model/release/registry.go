@@ -38,10 +38,10 @@ func ParseRegistry(name string, data []byte) (*Registry, error) {
 	if len(data) > MaxSize {
 		return nil, p.errorAt(0, "the file is larger than %d MiB", MaxSize>>20)
 	}
-	if yamltext.IsUTF16(data) {
-		return nil, p.errorAt(0, yamltext.UTF16Message)
+	p.data = yamltext.AsUTF8(data)
+	if err := yamltext.CheckUTF8(p.data); err != nil {
+		return nil, p.errorAt(0, "%s", err)
 	}
-	p.data = bytes.TrimPrefix(data, []byte("\ufeff")) // PowerShell redirection writes a BOM
 	p.decoder = json.NewDecoder(bytes.NewReader(p.data))
 	r, err := p.registry()
 	if err != nil {

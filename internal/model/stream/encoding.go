@@ -10,9 +10,6 @@ import (
 // checkEncoding rejects text that parsers misread or silently drop, such as invalid UTF-8 and control characters. It
 // also rejects a document marker after a line break other than LF, because Helm's parser would stop reading there.
 func (d Document) checkEncoding() error {
-	if yamltext.IsUTF16(d.Text) {
-		return d.errorAt(d.Line, 1, yamltext.UTF16Message)
-	}
 	line, begin := d.Line, 0
 	for i := 0; i < len(d.Text); {
 		c := d.Text[i]
@@ -28,8 +25,8 @@ func (d Document) checkEncoding() error {
 		r, size := utf8.DecodeRune(d.Text[i:])
 		message := ""
 		switch {
-		case r == utf8.RuneError && size == 1:
-			message = "the text is not UTF-8; save it as UTF-8"
+		case r == 0, r == utf8.RuneError && size == 1:
+			message = yamltext.CheckUTF8(d.Text).Error()
 		case d.JSON:
 		case r == '\r', r == '\u0085', r == '\u2028', r == '\u2029':
 			if indicator(d.Text[i+size:]) {

@@ -3,19 +3,19 @@ package submission
 import (
 	"regexp"
 	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
-const byteOrderMark = "\uFEFF"
-
 // baseLine matches the line that WithBaseLine adds. Its groups are the byte order mark before it, if any, and the digest.
-var baseLine = regexp.MustCompile(`(?m)^(` + byteOrderMark + `?)# ` + regexp.QuoteMeta(BaseAnnotation) + `: ([0-9a-f]{64})\b.*\n?`)
+var baseLine = regexp.MustCompile(`(?m)^(` + yamltext.ByteOrderMark + `?)# ` + regexp.QuoteMeta(BaseAnnotation) + `: ([0-9a-f]{64})\b.*\n?`)
 
 // WithBaseLine returns a custom file with a comment in front that holds the file's Digest. An edited copy thus still
 // tells which version it was made from.
 func WithBaseLine(text string) string {
 	line := "# " + BaseAnnotation + ": " + Digest(text) + " (keep this line; submit removes it)\n"
-	if rest, marked := strings.CutPrefix(text, byteOrderMark); marked {
-		return byteOrderMark + line + rest
+	if rest, marked := strings.CutPrefix(text, yamltext.ByteOrderMark); marked {
+		return yamltext.ByteOrderMark + line + rest
 	}
 	return line + text
 }

@@ -172,7 +172,7 @@ func (f *Fleet) readRequests(repo, name string) {
 	text, err := readFile(repo, name)
 	// A text search skips other documents without parsing them. An unreadable or UTF-16 file goes on to openDocument,
 	// which reports it.
-	isSearchable := err == nil && !yamltext.IsUTF16(text)
+	isSearchable := err == nil && yamltext.CheckUTF8(text) == nil
 	for i, d := range documents(text) {
 		if isSearchable && !mentionsRequest.Match(d.text) {
 			continue

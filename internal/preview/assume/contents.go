@@ -21,6 +21,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // This file tells whether a file has what an assumed app needs: a Kubernetes object, or values that a chart takes.
@@ -171,5 +172,5 @@ func topKeys(tree *source.Tree, name string) []string {
 // textOf returns the text of a file, which is empty if it cannot be read.
 func textOf(tree *source.Tree, name string) []byte {
 	text, _ := tree.ReadFile(name) // The app that reads the file reports this error.
-	return render.AsUTF8(text)
+	return yamltext.AsUTF8(text)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 var (
@@ -62,7 +63,7 @@ func isDeployable(tree *source.Tree, name string) bool {
 		return err == nil && target.IsDir() // It is a link to a folder.
 	}
 	text, err := tree.ReadFile(name)
-	return err != nil || isDeployableData(name, render.AsUTF8(text))
+	return err != nil || isDeployableData(name, yamltext.AsUTF8(text))
 }
 
 // isDeployableData reports whether a YAML or JSON file can be a manifest, a value file or the input of a generator.
@@ -115,6 +116,6 @@ func HasManifests(tree *source.Tree) bool {
 			return false
 		}
 		text, _ := tree.ReadFile(name) // A file that cannot be read is no manifest.
-		return IsManifest(render.AsUTF8(text))
+		return IsManifest(yamltext.AsUTF8(text))
 	})
 }

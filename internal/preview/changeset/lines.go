@@ -9,7 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
-	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // Describe describes what the change does to a file.
@@ -39,7 +39,7 @@ func readText(tree *source.Tree, name string) (string, bool) {
 	if err != nil {
 		return "", false
 	}
-	data = render.AsUTF8(data)
+	data = yamltext.AsUTF8(data)
 	return strings.ReplaceAll(string(data), "\r\n", "\n"), bytes.IndexByte(data, 0) < 0
 }
 

@@ -16,6 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/appset"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // ClustersFlag names the flag that makes the clusters known.
@@ -42,7 +43,7 @@ func (g *Graph) findClusters() clusters {
 			}
 			digest := s.Tree.Digest(name)
 			if _, known := byDigest[digest]; !known {
-				byDigest[digest] = argocd.ReadClusters(render.AsUTF8(s.Tree.Peek(name)))
+				byDigest[digest] = argocd.ReadClusters(yamltext.AsUTF8(s.Tree.Peek(name)))
 			}
 			found[s] = append(found[s], byDigest[digest]...)
 		}

@@ -6,6 +6,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 func TestApplicationInUTF16(t *testing.T) {
@@ -14,7 +15,7 @@ func TestApplicationInUTF16(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := parse(render.File{Name: "web.yaml", Text: render.AsUTF8(text)}).Declared; len(got) != 1 || got[0].Name != "web" || got[0].Err != nil {
+	if got := parse(render.File{Name: "web.yaml", Text: yamltext.AsUTF8(text)}).Declared; len(got) != 1 || got[0].Name != "web" || got[0].Err != nil {
 		t.Errorf("got %+v", got)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // Kustomization is a kustomization of a side. Its references start at the top of the repo, and have no symbolic links.
@@ -48,7 +49,7 @@ func (s *Side) Kustomizations() Kustomizations {
 func (s *Side) readKustomization(file string) Kustomization {
 	references := s.Graph.Parsed.references.Get(s.Tree.Digest(file), func() kustomize.References {
 		text, _ := s.Tree.ReadFile(file) // Its app reports a kustomization that cannot be read.
-		return kustomize.ReadReferences(render.AsUTF8(text))
+		return kustomize.ReadReferences(yamltext.AsUTF8(text))
 	})
 	references.Resources = s.fromTop(file, references.Resources)
 	references.Patches = s.fromTop(file, references.Patches)

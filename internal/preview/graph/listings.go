@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // listing is a source that builds a kustomization, with the root above its app.
@@ -117,7 +118,7 @@ func (l Listings) listsMostSiblings(dir string, used map[string]bool) bool {
 func (g *Graph) Omits(name string, l Ledger) (Omission, bool) {
 	text, err := g.Work.Tree.ReadFile(name)
 	isKustomization := render.IsKustomization(path.Base(name))
-	if err != nil || (!isKustomization && !changeset.IsManifest(render.AsUTF8(text))) {
+	if err != nil || (!isKustomization && !changeset.IsManifest(yamltext.AsUTF8(text))) {
 		return Omission{}, false
 	}
 	return l.Listings.PassesOver(name, nil)

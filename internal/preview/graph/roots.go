@@ -15,6 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // Forest is the trees of owners of one side.
@@ -84,7 +85,7 @@ func (s *Side) findDeclarations(ctx context.Context, operated []*argocd.Applicat
 // ParseFile returns the declarations in a file of the side, which need not exist.
 func (s *Side) ParseFile(name string) *parsedFile {
 	return s.Graph.Parsed.files.Get(name+"\x00"+s.Tree.Digest(name), func() *parsedFile {
-		return s.Graph.parse(render.File{Name: name, Text: render.AsUTF8(s.Tree.Peek(name))})
+		return s.Graph.parse(render.File{Name: name, Text: yamltext.AsUTF8(s.Tree.Peek(name))})
 	})
 }
 

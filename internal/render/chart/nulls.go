@@ -2,10 +2,9 @@ package chart
 
 import (
 	"slices"
-	"strconv"
-	"strings"
 
 	"helm.sh/helm/v3/pkg/chart"
+	"k8s.io/apimachinery/pkg/util/version"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -18,7 +17,7 @@ import (
 // and 4.3.1). Coalescing changed in helm/helm#31919 and helm/helm#32093. Judging by Helm's coalesce.go and
 // dependencies.go, 3.20.0 behaves like 3.19.5, and 3.20.1 like 3.22. Other 4.x and later versions are untested and are
 // reported as different.
-func NullsOf(version string) (differs string, charts bool) {
+func NullsOf(helm string) (differs string, charts bool) {
 	const (
 		subchart = "uses a subchart's default for a null instead of deleting the key"
 		lacks    = "drops a null for a key the chart lacks instead of passing it to templates"
@@ -26,20 +25,20 @@ func NullsOf(version string) (differs string, charts bool) {
 		own      = "drops a null in chart defaults instead of keeping it or deleting the subchart's default"
 		unknown  = "is a different major version with untested null handling"
 	)
-	v := parseVersion(version)
-	older := func(than ...int) bool { return slices.Compare(v, than) < 0 }
+	v, err := version.ParseGeneric(helm)
+	older := func(than string) bool { return v.LessThan(version.MustParseGeneric(than)) }
 	switch {
-	case v == nil:
+	case err != nil:
 		return "", false
-	case older(3, 17):
+	case older("3.17"):
 		return subchart, false
-	case older(3, 19, 5):
+	case older("3.19.5"):
 		return "", false
-	case older(3, 20, 1):
+	case older("3.20.1"):
 		return lacks, false
-	case older(4):
+	case older("4.0"):
 		return kept, true
-	case !older(4, 2) && older(4, 4):
+	case !older("4.2") && older("4.4"):
 		return own, true
 	}
 	return unknown, true
@@ -74,17 +73,4 @@ func nullsIn(tree map[string]any, at values.Path) (keys []values.Path) {
 		}
 	}
 	return keys
-}
-
-func parseVersion(version string) []int {
-	var out []int
-	core, _, _ := strings.Cut(strings.TrimPrefix(version, "v"), "-")
-	for part := range strings.SplitSeq(core, ".") {
-		n, err := strconv.Atoi(part)
-		if err != nil {
-			return nil
-		}
-		out = append(out, n)
-	}
-	return out
 }
