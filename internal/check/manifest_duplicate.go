@@ -34,7 +34,7 @@ func (p *placer) duplicates(files []*manifest) (again map[*object]bool) {
 			again[o] = true
 			if first := list[keep]; p.selected.touches(o.path, first.path) {
 				p.found = append(p.found, finding.Finding{Rule: RuleDuplicate, Severity: finding.Error, App: name(o.release), File: o.path, Line: o.name.line, Column: o.name.column,
-					Path: "metadata.name", Message: fmt.Sprintf("duplicate %s, also defined at %s:%d", o.place(), first.path, first.begin.line),
+					OtherFile: first.path, Path: "metadata.name", Message: fmt.Sprintf("duplicate %s, also defined at %s:%d", o.place(), first.path, first.begin.line),
 					Next: "remove one of them: Argo CD applies both, and either may win"})
 			}
 		}

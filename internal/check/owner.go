@@ -87,6 +87,7 @@ func (r *run) ownedTwice(d *declared, at values.Path, message, next string, othe
 	}
 	f := finding.Finding{Rule: RuleOwnedTwice, Severity: finding.Error, App: cmp.Or(name(d.id), d.Name()), File: d.file, Path: at.String(), Message: message, Next: next}
 	f.Line, f.Column = d.position(at)
+	f.OtherFile = cmp.Or(others...)
 	r.found = append(r.found, f)
 }
 

@@ -145,11 +145,10 @@ func (f File) mistakesOfDocuments() (invalid []*values.Error, duplicates []Dupli
 			continue
 		}
 		for _, warning := range parsed.Warnings {
-			var first int
-			if _, err := fmt.Sscanf(warning.Message, "duplicate key on lines %d", &first); err != nil {
+			if warning.FirstLine == 0 {
 				continue
 			}
-			first, _ = doc.InFile(first, 0)
+			first, _ := doc.InFile(warning.FirstLine, 0)
 			line, column := doc.InFile(warning.Line, warning.Column)
 			message := fmt.Sprintf("duplicate key on lines %d and %d", first, line)
 			duplicates = append(duplicates, Duplicate{&values.Error{Name: f.Name, Line: line, Column: column, Message: message}, warning.LosesValue})

@@ -32,6 +32,20 @@ type Finding struct {
 	Next     string   `json:"next,omitempty"`
 	// Identity is a digest of the object and the field that the finding is about, or zero. It tells old findings from new ones.
 	Identity [sha256.Size]byte `json:"-"`
+	// OtherFile is the file that File conflicts with, as when both define one object, or "".
+	OtherFile string `json:"-"`
+	// Secret is zero unless the finding is about a secret.
+	Secret Secret `json:"-"`
+}
+
+// Secret holds the facts of a finding about a secret.
+type Secret struct {
+	// Rule is the detector's rule, such as secret-named-key, if the finding has a more general one, such as values-secret.
+	Rule string
+	// InComment is true if the secret is in a YAML comment.
+	InComment bool
+	// IsAccepted is true for the note that an exception in .apl.yaml lets the secret into git.
+	IsAccepted bool
 }
 
 // HasError reports whether any finding has severity Error.

@@ -48,6 +48,8 @@ type Warning struct {
 	Line    int
 	Column  int
 	Message string
+	// FirstLine is the line on which a duplicate key first occurs. It is 0 for any other warning.
+	FirstLine int
 	// LosesValue is true for a duplicate key whose first value the later one lacks.
 	LosesValue bool
 }

@@ -205,7 +205,10 @@ func (d *Document) checkMapping(n *yamlv3.Node) error {
 				continue
 			}
 			message := fmt.Sprintf("duplicate key on lines %d and %d; Helm uses only the last", before.line+d.above, key.Line+d.above)
-			d.Warnings = append(d.Warnings, Warning{Line: key.Line, Column: key.Column, Message: message, LosesValue: isLostIn(before.value, n.Content[i+1])})
+			d.Warnings = append(d.Warnings, Warning{
+				Line: key.Line, Column: key.Column, Message: message,
+				FirstLine: before.line + d.above, LosesValue: isLostIn(before.value, n.Content[i+1]),
+			})
 		default:
 			return errorAt(d.Name, key.Line, key.Column,
 				"duplicate key with different types on lines %d and %d; remove one, or Helm picks at random", before.line+d.above, key.Line+d.above)

@@ -28,7 +28,7 @@ func bare(text string) string {
 
 // isSecret reports whether a finding is about a secret, and not about a text that could not be scanned.
 func isSecret(f finding.Finding) bool {
-	return f.Rule == check.RuleSecret && !strings.HasPrefix(f.Message, secret.RuleUnscanned)
+	return f.Rule == check.RuleSecret && f.Secret.Rule != secret.RuleUnscanned
 }
 
 // AddsSecret reports whether a finding is about a secret that the base lacks in that file. It is the step of Split that needs no check

@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/podsecurity"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -99,7 +100,7 @@ func (c Checker) Check(ctx context.Context, app App) (Result, error) {
 	result, err := c.check(ctx, nil, app)
 	for i := range result.Problems {
 		// Helm can have installed such an object, and Argo CD does not send one that is in sync.
-		if p := &result.Problems[i]; p.Message == dryrun.TooLongToApply {
+		if p := &result.Problems[i]; p.Code == apitypes.TooLongToApply {
 			p.Type = dryrun.Conditional
 			p.Condition = "unless the cluster has it as it is"
 		}

@@ -55,7 +55,7 @@ func withoutNotes(found []finding.Finding) []finding.Finding {
 
 // isKnownSecret reports whether a finding is about a value whose secrets its file had before the edit, perhaps in another item.
 func isKnownSecret(f finding.Finding, before, after App) bool {
-	if f.Rule != check.RuleSecret || strings.HasPrefix(f.Message, secret.RuleUnscanned) {
+	if f.Rule != check.RuleSecret || f.Secret.Rule == secret.RuleUnscanned {
 		return false
 	}
 	old, now := before.valuesInFile(f.File), after.valuesInFile(f.File)
@@ -77,7 +77,7 @@ func countsAgain(detector *secret.Detector, f finding.Finding, edited []values.P
 		return true
 	case f.Rule != check.RuleSecret:
 		return false
-	case strings.HasPrefix(f.Message, secret.RuleUnscanned): // The new values could not be scanned either.
+	case f.Secret.Rule == secret.RuleUnscanned: // The new values could not be scanned either.
 		return true
 	}
 	// A secret at an edited key is a new secret.

@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -52,7 +53,7 @@ func renderErrors(ctx context.Context, a App) []finding.Finding {
 			a.cache.output = result.App.Known
 		}
 		// As for validate, Helm may have installed an object that is too long for a client-side apply.
-		problems := slices.DeleteFunc(result.Problems, func(p cause.Problem) bool { return p.Message == dryrun.TooLongToApply })
+		problems := slices.DeleteFunc(result.Problems, func(p cause.Problem) bool { return p.Code == apitypes.TooLongToApply })
 		return a.Locate(errorsOfUser(a, result.Findings(problems, a.Detector)))
 	}
 	failure, key := result.App.Failure(ctx, err, func(key values.Path) string { return a.Detector.MaskPath(key).String() })

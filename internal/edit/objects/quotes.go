@@ -47,7 +47,7 @@ func stringFields(object, before map[string]any) func(at values.Path) bool {
 	if typed, _ := apitypes.New(gvk, apitypes.OldestMinor); typed != nil {
 		needsQuotes := map[string]bool{}
 		for _, problem := range apitypes.Decode(object, typed) {
-			needsQuotes[problem.At.String()] = problem.Next == apitypes.Quote
+			needsQuotes[problem.At.String()] = problem.Code == apitypes.NeedsQuotes
 		}
 		return func(at values.Path) bool { return needsQuotes[at.String()] }
 	}

@@ -70,7 +70,7 @@ func (v *validator) isLikelyInManifest(f finding.Finding, file *textFile) bool {
 	line, _ := yamltext.At(string(file.Text), f.Line)
 	key, value, _ := strings.Cut(line, ": ")
 	key = strings.Trim(key, `"' `)
-	switch rule, _, _ := strings.Cut(f.Message, ":"); rule {
+	switch f.Secret.Rule {
 	case secret.RuleObject:
 		decoded, err := base64.StdEncoding.DecodeString(strings.Trim(value, "\"' \r"))
 		if err == nil && !strings.Contains(f.Path, "stringData") {

@@ -29,9 +29,9 @@ const genericLeak = "secret-gitleaks-generic-api-key"
 // chart's, with examples in their comments, and the name of a key alone says little.
 func (v *validator) isLikely(f finding.Finding) bool {
 	switch {
-	case strings.Contains(f.Message, ": in a comment: "), strings.HasPrefix(f.Message, genericLeak):
+	case f.Secret.InComment, f.Secret.Rule == genericLeak:
 		return false
-	case !strings.HasPrefix(f.Message, secret.RuleNamedKey):
+	case f.Secret.Rule != secret.RuleNamedKey:
 		return true
 	}
 	text, _ := v.sides.Work.Tree.ReadFile(f.File) // The file has been scanned.
@@ -49,7 +49,7 @@ func (v *validator) isAcceptedForReader(a appedit.App, f finding.Finding) bool {
 		return false
 	}
 	for _, e := range v.Config.Secrets {
-		isSameSecret := e.Path == cmp.Or(f.Path, ".") && strings.HasPrefix(f.Message, e.Rule+":")
+		isSameSecret := e.Path == cmp.Or(f.Path, ".") && e.Rule == f.Secret.Rule
 		for _, layer := range a.Stack().Layers {
 			if !isSameSecret || layer.File != f.File {
 				continue

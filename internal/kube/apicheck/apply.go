@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -185,11 +186,12 @@ func itemKey(item any, list ListField) string {
 	return key
 }
 
-const repeatedEntry = "the list has this entry twice, which server-side apply refuses"
-
 func duplicate(at values.Path, item any, keys []string) dryrun.Problem {
 	if len(keys) > 0 && kubefields.Nested[any](item, keys[0]) != nil {
 		at = at.Key(keys[0])
 	}
-	return dryrun.Problem{At: at, Message: repeatedEntry, Next: "keep only one of them"}
+	return dryrun.Problem{
+		Code: apitypes.RepeatedEntry, At: at,
+		Message: "the list has this entry twice, which server-side apply refuses", Next: "keep only one of them",
+	}
 }

@@ -89,7 +89,7 @@ func mishandledLists(request dryrun.Request, gvk schema.GroupVersionKind) (probl
 // listsWithDuplicates returns the lists of an object that have an entry twice.
 func listsWithDuplicates(object map[string]any, gvk schema.GroupVersionKind) (lists []values.Path) {
 	for _, p := range duplicateKeys(object, gvk) {
-		if p.Message == repeatedEntry {
+		if p.Code == apitypes.RepeatedEntry {
 			lists = append(lists, p.At[:lastIndex(p.At)])
 		}
 	}

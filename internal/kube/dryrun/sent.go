@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -12,9 +13,6 @@ import (
 
 // MaxAnnotations is the number of bytes that the API server allows for all annotations of an object.
 const MaxAnnotations = 256 << 10
-
-// TooLongToApply is the message for an object that only client-side apply cannot send.
-const TooLongToApply = "too long: client-side apply copies the object into an annotation, which can have 256 KiB"
 
 // afterSecondTry leaves out the refusals of an update after which the sync deletes the object and creates it again.
 func (c Change) afterSecondTry(request Request, result Result) Result {
@@ -121,7 +119,10 @@ func (c Change) unsendable(result Result) (problems []Problem) {
 	}
 	isReported := slices.ContainsFunc(result.Problems, func(p Problem) bool { return slices.Equal(p.At, at) })
 	if c.Sync.ClientSide(c.Object) && !isReported && annotatedSize(c.Object) > MaxAnnotations {
-		problems = append(problems, Problem{At: at, Message: TooLongToApply, Next: "use the sync option ServerSideApply=true"})
+		problems = append(problems, Problem{
+			Code: apitypes.TooLongToApply, At: at, Next: "use the sync option ServerSideApply=true",
+			Message: "too long: client-side apply copies the object into an annotation, which can have 256 KiB",
+		})
 	}
 	return problems
 }

@@ -98,6 +98,7 @@ func describe(err error, value any) Problem {
 	}
 	switch {
 	case wrong.Type.Kind() == reflect.String && isScalar:
+		problem.Code = NeedsQuotes
 		problem.Next = Quote
 	case isString && decodesUnquoted():
 		problem.Next = "remove the quotes"

@@ -19,9 +19,23 @@ const (
 	Conditional
 )
 
+// Code names a problem that other code has to recognize. Most problems have none.
+type Code int
+
+// The codes.
+const (
+	// NeedsQuotes is a number or a boolean in a field that takes a string.
+	NeedsQuotes Code = iota + 1
+	// RepeatedEntry is an entry that a list has twice, which server-side apply refuses.
+	RepeatedEntry
+	// TooLongToApply is an object that only client-side apply cannot send.
+	TooLongToApply
+)
+
 // Problem is one reason why an object is refused, or loses a field.
 type Problem struct {
 	Type Type
+	Code Code
 	// At is a field of the manifest. It is absent from there only if it is required, or if an update removes it. Its keys
 	// are the user's text, so mask them before they are shown.
 	At values.Path

@@ -91,7 +91,7 @@ func (p *planner) validate(ctx context.Context) error {
 			continue
 		}
 		for path, o := range written {
-			if f.File == path || f.File != "" && strings.Contains(f.Message, path) { // a duplicate is reported on the other file
+			if f.File == path || f.OtherFile == path {
 				errorsOf[o] = append(errorsOf[o], f)
 			}
 		}

@@ -132,12 +132,13 @@ func (p *planner) checkArtifactOwners(plan *Plan) {
 		return
 	}
 	slices.Sort(owners)
+	const hold = "pause apl-operator and run kubectl apl migrate --artifacts --hold"
 	f := finding.Finding{Rule: "artifacts-two-owners", Severity: finding.Warning,
 		Message: "auto-sync of " + phrase.List(owners, 3) + " can delete and recreate their resources after the push",
-		Next:    "before the push: pause apl-operator and run kubectl apl migrate --artifacts --hold"}
+		Next:    "before the push: " + hold}
 	if p.options.Push {
 		f.Severity = finding.Error
-		f.Next = "commit without --push; then " + strings.TrimPrefix(f.Next, "before the push: ")
+		f.Next = "commit without --push; then " + hold
 	}
 	plan.addPreflight(f)
 }

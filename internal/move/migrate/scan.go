@@ -9,7 +9,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/scan"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -34,7 +33,7 @@ func (d *decision) checkRepoURLs(object map[string]any) {
 // addSecrets adds the findings of the secret scan of one file.
 func (d *decision) addSecrets(found []finding.Finding) {
 	for _, f := range found {
-		if scan.Accepted(f) {
+		if f.Secret.IsAccepted {
 			if slices.Contains(d.Findings, f) {
 				continue // already reported for the previous file
 			}

@@ -99,7 +99,7 @@ func (d *decision) guardApplication(ctx context.Context) error {
 // values are committed.
 func (d *decision) addChanged(changed []finding.Finding) {
 	if finding.HasError(changed) {
-		d.Findings = slices.DeleteFunc(d.Findings, scan.Accepted)
+		d.Findings = slices.DeleteFunc(d.Findings, func(f finding.Finding) bool { return f.Secret.IsAccepted })
 	}
 	for _, f := range changed {
 		d.add(f)

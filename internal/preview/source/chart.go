@@ -218,18 +218,18 @@ func (r *Repo) load(folder *located) (*chart.Chart, string, error) {
 
 // incomplete returns an error if a chart lacks a dependency.
 func incomplete(c *chart.Chart) error {
-	switch err := c.Incomplete(); {
+	err, isIncomplete := errors.AsType[*chart.IncompleteError](c.Incomplete())
+	switch {
+	case !isIncomplete:
+		return nil
 	case errors.Is(err, chart.ErrOffline):
-		cause, _, _ := strings.Cut(err.Error(), ";")
-		return fmt.Errorf("a dependency is %w: %s; pass --fetch", ErrNotFetched, cause)
-	case err == nil, errors.Is(err, chart.ErrUnfit): // Argo CD cannot build an invalid chart either
+		return fmt.Errorf("a dependency is %w: %s; pass --fetch", ErrNotFetched, err.Missing)
+	case errors.Is(err, chart.ErrUnfit): // Argo CD cannot build an invalid chart either
 		return err
 	case errors.Is(err, chart.ErrNotFound) && !errors.Is(err, fetch.ErrUnknownAlias): // The server has answered.
-		_, cause, _ := strings.Cut(err.Error(), "; ")
-		return fmt.Errorf("a dependency does not exist: %s; correct its name or version in %s", cause, chartFile)
+		return fmt.Errorf("a dependency does not exist: %s; correct its name or version in %s", err.Cause.Error(), chartFile)
 	case errors.Is(err, chart.ErrUnreachable):
-		_, cause, _ := strings.Cut(err.Error(), "; ")
-		cause, next, _ := strings.Cut(cause, "; ")
+		cause, next, _ := strings.Cut(err.Cause.Error(), "; ")
 		return fmt.Errorf("a dependency is %w: %s; %s", ErrUnavailable, cause, cmp.Or(next, "check its repository in "+chartFile+", and try again"))
 	default:
 		return fmt.Errorf("a dependency is %w: %w", ErrUnavailable, err)

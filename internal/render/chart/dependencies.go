@@ -28,8 +28,18 @@ func (c *Chart) Incomplete() error {
 		return nil
 	}
 	why := cmp.Or(c.missing, errors.New("the dependencies were not fetched"))
-	return fmt.Errorf("charts/ is missing %s; %w", strings.Join(names, ", "), why)
+	return &IncompleteError{Missing: "charts/ is missing " + strings.Join(names, ", "), Cause: why}
 }
+
+// IncompleteError says which dependencies a chart lacks, and why they could not be fetched.
+type IncompleteError struct {
+	Missing string
+	Cause   error
+}
+
+func (e *IncompleteError) Error() string { return e.Missing + "; " + e.Cause.Error() }
+
+func (e *IncompleteError) Unwrap() error { return e.Cause }
 
 // Caveat returns a reason why Argo CD may not render the dependencies as this Chart has them, or "".
 func (c *Chart) Caveat() string {

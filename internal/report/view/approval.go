@@ -9,7 +9,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/migrate"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/scan"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -171,7 +170,7 @@ func appCard(a migrate.App) report.Group {
 	}
 	open, accepted, proof := report.Table("Findings"), report.Table("Accepted findings"), report.Table("Proof")
 	for _, f := range withApp("", a.Findings) {
-		if scan.Accepted(f) {
+		if f.Secret.IsAccepted {
 			accepted.Findings = append(accepted.Findings, f)
 		} else {
 			open.Findings = append(open.Findings, f)

@@ -84,6 +84,7 @@ func (r *report) part(p Part) {
 	for _, c := range p.Comments {
 		r.add(r.detector.ScanComment(c.Text), func(h secret.Hit, f *finding.Finding) {
 			f.Line, f.Column, f.Message = c.Line+h.Line-1, 1, "in a comment: "+f.Message
+			f.Secret.InComment = true
 		})
 	}
 	if len(p.Document.Warnings) > 0 && len(p.At) == 0 {

@@ -71,6 +71,7 @@ func (s *Scanner) Values(id app.ID, file string, doc *values.Document, above int
 		r.add(s.detector.ScanComment(comment), func(h secret.Hit, f *finding.Finding) {
 			f.Line, f.Column = line+h.Line-1+above, 1
 			f.Message = "in a comment: " + f.Message
+			f.Secret.InComment = true
 		})
 	})
 	if len(doc.Warnings) > 0 || doc.MoreDocuments {
@@ -119,13 +120,6 @@ func (s *Scanner) Unused(searched func(config.Exception) bool) []finding.Finding
 	return out
 }
 
-// Accepted reports whether f is the info finding for an exception that accepted a secret.
-func Accepted(f finding.Finding) bool {
-	return f.Severity == finding.Info && f.File == layout.ConfigFile && strings.HasPrefix(f.Message, acceptedIntro)
-}
-
-const acceptedIntro = "accepted and committed as is: "
-
 // report collects the findings of one file.
 type report struct {
 	*Scanner
@@ -169,7 +163,7 @@ func (r *report) add(hits []secret.Hit, place func(secret.Hit, *finding.Finding)
 		r.used[i].Store(true)
 		e := r.config.Secrets[i]
 		f := finding.Finding{Rule: e.Rule, Severity: finding.Info, App: r.id.String(), File: layout.ConfigFile, Line: e.Line, Column: e.Column, Path: e.Path,
-			Message: acceptedIntro + e.Reason}
+			Message: "accepted and committed as is: " + e.Reason, Secret: finding.Secret{IsAccepted: true}}
 		if !slices.Contains(r.findings, f) {
 			r.findings = append(r.findings, f)
 		}
