@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 const (
@@ -54,7 +55,7 @@ func (c *command) typedCommand() (line string, canShow bool) {
 	subcommands := strings.Fields(strings.TrimPrefix(c.cmd.CommandPath(), c.cmd.Root().CommandPath()))
 	words := []string{"kubectl", "apl"}
 	for i, argument := range typed {
-		word := phrase.ShellQuote(argument)
+		word := finding.ShellQuote(argument)
 		isSubcommand := i < len(subcommands) && argument == subcommands[i]
 		isFlagValue := i > 0 && takesValue(c.cmd, typed[i-1])
 		switch {
@@ -105,7 +106,7 @@ func spell(flag *pflag.Flag) (words []string) {
 		if flag.Name == "repo-map" {
 			one = strings.Replace(urlmask.URL(one), urlmask.Mask+"@", "", 1)
 		}
-		words = append(words, "--"+flag.Name+"="+phrase.ShellQuote(one))
+		words = append(words, "--"+flag.Name+"="+finding.ShellQuote(one))
 	}
 	return words
 }
@@ -119,7 +120,7 @@ func typedChartFlags(cmd *cobra.Command) []string {
 	}
 	if set.Changed("helmfile") && !set.Changed("charts") { // Both name a checkout of apl-core.
 		checkout := set.Lookup("helmfile").Value.String()
-		typed = slices.Insert(typed, 0, "--charts="+phrase.ShellQuote(checkout))
+		typed = slices.Insert(typed, 0, "--charts="+finding.ShellQuote(checkout))
 	}
 	return typed
 }
@@ -156,7 +157,7 @@ func (a advisor) connectionFlags(s suggestion) []string {
 // pluginFlags returns the flags to pass on from this run to a suggested "kubectl apl" command.
 func (a advisor) pluginFlags(s suggestion) (wanted []string) {
 	if a.repo.dir != "" && !s.setsMarked(excludesRepo) {
-		wanted = append(wanted, "--repo="+phrase.ShellQuote(a.repo.dir))
+		wanted = append(wanted, "--repo="+finding.ShellQuote(a.repo.dir))
 	}
 	wanted = slices.Concat(wanted, a.environments, a.roots)
 	if readsPlatformCharts(s.cmd) && !s.setsMarked(excludesCharts) {

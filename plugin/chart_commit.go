@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/environments"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
@@ -79,7 +80,7 @@ func (o *chartOptions) commitPlan(ctx context.Context, plan *environments.Plan, 
 		push, _ := o.pushByHand(part.dir) // The command is one that git does not refuse.
 		undo := fmt.Sprintf("revert %.10s", id)
 		if o.branch != "" {
-			branch := phrase.ShellQuote(o.branch)
+			branch := finding.ShellQuote(o.branch)
 			push = in.git("push origin " + branch)
 			undo = "branch -D " + branch
 		}

@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -58,9 +58,9 @@ func cloneLine(repo argocd.ValuesRepo, apps []*argocd.Application) string {
 	}
 	branch := ""
 	if name := argocd.ShortRevision(repo.Revision); name != "HEAD" {
-		branch = "--branch " + phrase.ShellQuote(name) + " "
+		branch = "--branch " + finding.ShellQuote(name) + " "
 	}
-	return "git clone " + branch + phrase.ShellQuote(address) + " values" + note
+	return "git clone " + branch + finding.ShellQuote(address) + " values" + note
 }
 
 // gitServerHost returns the public host name of the platform's built-in git server, or "" if it has no route.

@@ -11,11 +11,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/backup"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/handoff"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
@@ -125,6 +125,6 @@ func (o *handoffOptions) saveUndo(plan *handoff.Plan) error {
 	if err := backup.Create(file, data); err != nil {
 		return fmt.Errorf("save the undo patch: %w", err)
 	}
-	plan.Kept(file, phrase.ShellQuote(file)) // The undo command of the plan now reads this file.
+	plan.Kept(file, finding.ShellQuote(file)) // The undo command of the plan now reads this file.
 	return nil
 }

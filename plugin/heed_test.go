@@ -7,7 +7,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // lastRun is the last command of exits, with its output. It is not kept in variables of the script, because a change of
@@ -82,7 +82,7 @@ func typed(advice string, last, more []string) []string {
 	if found := wholeCommand.FindStringSubmatch(advice); found != nil {
 		line := shellKubectl + found[1]
 		for _, word := range more {
-			line += " " + phrase.ShellQuote(word)
+			line += " " + finding.ShellQuote(word)
 		}
 		return []string{"sh", "-c", line}
 	}

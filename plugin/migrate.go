@@ -23,6 +23,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/move/migrate"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
@@ -274,7 +275,7 @@ func (o *migrateOptions) undoSteps(plan *migrate.Plan, ending outcome) (steps []
 			when = "a revert is not enough"
 		}
 		steps = append(steps, when+": "+o.rollbackCommand(plan),
-			"without a running apl-operator: kubectl apl rollback -f "+phrase.ShellQuote(plan.Backup)+" --push",
+			"without a running apl-operator: kubectl apl rollback -f "+finding.ShellQuote(plan.Backup)+" --push",
 			"keep that backup private: it holds live values")
 	case o.dry() && plan.Summary.Migrate > 0 && o.backupPlace() != "":
 		steps = append(steps, "a real run: drop its commit or, once pushed, "+o.rollbackCommand(plan))
@@ -290,7 +291,7 @@ func (o *migrateOptions) rollbackCommand(plan *migrate.Plan) string {
 	}
 	for _, a := range plan.Apps {
 		if a.Action == migrate.Migrate || a.Action == migrate.Unchanged {
-			command += " " + phrase.ShellQuote(view.Name(a))
+			command += " " + finding.ShellQuote(view.Name(a))
 		}
 	}
 	return command

@@ -10,7 +10,6 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/handover"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -25,7 +24,7 @@ func (c *command) holdStep() string {
 	text := "before you push, pause apl-operator and run: kubectl apl migrate --artifacts --hold"
 	for _, name := range []string{"releases", "helmfile"} {
 		if f := c.cmd.Flag(name); f.Changed {
-			text += " --" + name + "=" + phrase.ShellQuote(f.Value.String())
+			text += " --" + name + "=" + finding.ShellQuote(f.Value.String())
 		}
 	}
 	return text

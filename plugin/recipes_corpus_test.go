@@ -15,6 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -77,7 +78,7 @@ func previewUpgrade(t *testing.T, r *platformRepo, commands string) string {
 	if _, err := exec.LookPath("helmfile"); err != nil {
 		t.Skip("helmfile is not on the PATH")
 	}
-	inClone(t, r, "ln -s "+phrase.ShellQuote(os.Getenv("APL_CORE"))+` ../apl-core; mkdir ../next; git -C ../apl-core archive v6.2.1 charts/harbor | tar -x -C ../next
+	inClone(t, r, "ln -s "+finding.ShellQuote(os.Getenv("APL_CORE"))+` ../apl-core; mkdir ../next; git -C ../apl-core archive v6.2.1 charts/harbor | tar -x -C ../next
 		git rm -q .apl.yaml; sed -i 's/version: main/version: v6.2.0/' env/settings/otomi.yaml; git commit -qam 'Run a release'`)
 	out := inClone(t, r, strings.TrimSpace(commands)+" || [ $? = 1 ]")
 	verdict := regexp.MustCompile(`\nOverrides: all \d+ apply as before.\n$`).FindString(out)

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 const (
@@ -74,7 +74,7 @@ func inClone(tb testing.TB, r *platformRepo, commands string) string {
 // timedInClone is like inClone with a given program for kubectl apl. It also returns the CPU time of the commands.
 func timedInClone(tb testing.TB, r *platformRepo, program, commands string) (string, time.Duration) {
 	tb.Helper()
-	cmd := exec.CommandContext(tb.Context(), "sh", "-ec", strings.ReplaceAll(commands, "kubectl apl ", phrase.ShellQuote(program)+" "))
+	cmd := exec.CommandContext(tb.Context(), "sh", "-ec", strings.ReplaceAll(commands, "kubectl apl ", finding.ShellQuote(program)+" "))
 	cmd.Dir = r.dir
 	cmd.Env = []string{"EDITOR=sh " + filepath.Join(r.dir, "..", "editor.sh")}
 	for name, value := range quietEnv(tb) {

@@ -7,7 +7,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -78,5 +77,5 @@ func (o *recordOptions) run(ctx context.Context, args []string) error {
 	if o.outsideGit {
 		next = "kubectl apl diff --base HEAD -f "
 	}
-	return o.finish(r, nil, false, outcome{next: next + phrase.ShellQuote(args[0])})
+	return o.finish(r, nil, false, outcome{next: next + finding.ShellQuote(args[0])})
 }

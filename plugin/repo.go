@@ -8,8 +8,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // repoFlags select the values repo, and control whether written files are committed.
@@ -51,7 +51,7 @@ func (r repoFlags) git(args string) string {
 	if r.dir == "" {
 		return "git " + args
 	}
-	return "git -C " + phrase.ShellQuote(r.dir) + " " + args
+	return "git -C " + finding.ShellQuote(r.dir) + " " + args
 }
 
 // openRepo opens the values repo that --repo names, or else the nearest one at or above the working directory.

@@ -11,7 +11,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/backup"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
@@ -58,7 +57,7 @@ func (o *rollbackOptions) listBackups(apps []string) error {
 		content := "damaged"
 		if b.Error == "" {
 			content = finding.Count(len(b.Apps), "app")
-			did.next = cmp.Or(did.next, "kubectl apl rollback --dry-run -f "+phrase.ShellQuote(b.File))
+			did.next = cmp.Or(did.next, "kubectl apl rollback --dry-run -f "+finding.ShellQuote(b.File))
 		}
 		table.Row(b.Written.Format("2006-01-02 15:04Z"), content, filepath.Base(b.File))
 	}

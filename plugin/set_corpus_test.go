@@ -25,6 +25,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
@@ -138,7 +139,7 @@ func TestEditOnARealPlatform(t *testing.T) {
 		{"monitoring/loki", "configmap/loki", `s/reject_old_samples_max_age: .*/reject_old_samples_max_age: 77h/`, `data["config.yaml"]`, `reject_old_samples_max_age: 77h\n`},
 	} {
 		editor := r.path("../editor.sh")
-		r.write(t, editor, "sed -i -e "+phrase.ShellQuote(tc.sed)+` "$1"`)
+		r.write(t, editor, "sed -i -e "+finding.ShellQuote(tc.sed)+` "$1"`)
 		t.Setenv("KUBE_EDITOR", "sh "+editor)
 		run(plugin.ExitDone, "edit", tc.object, "--no-commit")
 		if got := renderedField(t, r, tc.app, tc.object, tc.field); !strings.Contains(got, tc.want) {

@@ -13,11 +13,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
 	appstatus "github.com/kubectl-apl/kubectl-apl/internal/move/status"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
@@ -120,7 +120,7 @@ func (o *statusOptions) readRepo(ctx context.Context, tree *repotree.Tree) error
 	if err != nil {
 		return err
 	}
-	o.in.Repo, o.in.RepoDir = &repo, phrase.ShellQuote(tree.Dir)
+	o.in.Repo, o.in.RepoDir = &repo, finding.ShellQuote(tree.Dir)
 	o.in.Config, err = tree.Config()
 	if err != nil {
 		return err

@@ -15,9 +15,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	appstatus "github.com/kubectl-apl/kubectl-apl/internal/move/status"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // checkFleetFlags checks the flags of a run with --contexts or --all-contexts. It allows only the flags that apply to
@@ -63,7 +63,7 @@ func (o *statusOptions) runFleet(ctx context.Context) error {
 			perContext.in.Progress = nil
 			row := move.ClusterStatus{Context: name, Next: statusCommand}
 			if o.in.RootApp != argocd.RootApp {
-				row.Next += " --root-app=" + phrase.ShellQuote(o.in.RootApp)
+				row.Next += " --root-app=" + finding.ShellQuote(o.in.RootApp)
 			}
 			var err error
 			row.Status, err = perContext.readContext(ctx, config, name)
@@ -90,7 +90,7 @@ func (o *statusOptions) runFleet(ctx context.Context) error {
 // addContext adds --context to the commands that row suggests, so that they run against the cluster of that row.
 func (o *statusOptions) addContext(row *move.ClusterStatus) {
 	a := o.advisor()
-	a.cluster = append(a.cluster, "--context="+phrase.ShellQuote(row.Context))
+	a.cluster = append(a.cluster, "--context="+finding.ShellQuote(row.Context))
 	a.completeData(row)
 }
 

@@ -181,7 +181,7 @@ func (o *undoOptions) writeFlags() (flags string) {
 		}
 	}
 	if o.cmd.Flags().Changed("root-app") {
-		flags += " --root-app=" + phrase.ShellQuote(o.rootApp)
+		flags += " --root-app=" + finding.ShellQuote(o.rootApp)
 	}
 	return flags
 }

@@ -8,7 +8,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/apitypes"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -100,7 +99,7 @@ func (o *valuesOptions) stepsToNameFile(edits *appedit.Edits) (steps []string) {
 
 // runWithFile returns the advice to run the same command with --file. It spells out the command, unless that would show a secret.
 func (o *valuesOptions) runWithFile(file string, edits *appedit.Edits) string {
-	flag := "--file " + phrase.ShellQuote(file)
+	flag := "--file " + finding.ShellQuote(file)
 	command, canShow := o.typedCommand()
 	hasSecret := func(argument string) bool {
 		return edits.HasSecretIn(argument) || move.HasSecret(secret.New(), argument)

@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -107,7 +106,7 @@ func (a *applicationFile) unusable(appName string) finding.Finding {
 	switch {
 	case errors.Is(a.err, errEmpty):
 		f.Rule, f.Severity, f.Message = RuleShape, finding.Warning, "the file is empty"
-		f.Next = "add the Application, or remove the file: git rm " + phrase.ShellQuote(a.path)
+		f.Next = "add the Application, or remove the file: git rm " + finding.ShellQuote(a.path)
 	case a.object != nil: // The YAML parses, but is not a valid Application.
 		p := a.whyInvalid(appName)
 		f.Rule, f.Path, f.Message, f.Next = RuleShape, p.at.String(), p.Message, p.Next

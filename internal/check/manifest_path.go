@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/artifact"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -124,5 +123,5 @@ func (p *placer) move(o *object, want string) string {
 
 // gitMove returns a git mv command for the user. It quotes the names, which may come from an untrusted pull request.
 func gitMove(from, to string) string {
-	return "git mv " + phrase.ShellQuote(from) + " " + phrase.ShellQuote(to)
+	return "git mv " + finding.ShellQuote(from) + " " + finding.ShellQuote(to)
 }

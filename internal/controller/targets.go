@@ -5,8 +5,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -45,7 +45,7 @@ func (r *round) hasValues(ctx context.Context, id app.ID) bool {
 func filesMissing(a *liveApp) controllerstatus.Lag {
 	next := "restore the commits that moved it, or roll it back: kubectl apl rollback " + a.id.String() + " --push"
 	if deployed, ok := a.Deployed(); ok && deployed.Commit != "" {
-		next = "in a clone that has the last synced commit: git merge " + phrase.ShellQuote(deployed.Commit) + " && git push"
+		next = "in a clone that has the last synced commit: git merge " + finding.ShellQuote(deployed.Commit) + " && git push"
 	}
 	return controllerstatus.Lag{Reason: controllerstatus.FilesMissing, Next: next, Message: "it reads git, but the branch has no files for it, as after a force push"}
 }

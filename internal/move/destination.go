@@ -9,7 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -25,7 +25,7 @@ func (r *run) checkDestination(ctx context.Context, rootApp, name string) error 
 		return nil
 	}
 	if reads, hasMoved := r.movedFrom(ctx, rootApp, named); hasMoved {
-		git := "git -C " + phrase.ShellQuote(r.repo.Root())
+		git := "git -C " + finding.ShellQuote(r.repo.Root())
 		return fmt.Errorf("Argo CD now reads %s, but this clone's Application files name %s, so nothing was written; first run: %s", //nolint:staticcheck // It is a name.
 			reads, named, reads.SwitchCommand(git, named))
 	}

@@ -9,7 +9,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/reconcile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -46,7 +45,7 @@ func (r *run) checkOldOverrides(ctx context.Context, planned *reconcile.App, cha
 		if canFollow(ctx, a, o) {
 			flag, afterwards = "--follow", ""
 		}
-		command := fmt.Sprintf("kubectl apl values %s %s %s --write", id, flag, phrase.ShellQuote(key))
+		command := fmt.Sprintf("kubectl apl values %s %s %s --write", id, flag, finding.ShellQuote(key))
 		commands = append(commands, command)
 
 		f := finding.Finding{Rule: ruleRestoreStale, Severity: finding.Error, App: planned.App, File: a.Custom.Name, Path: key,

@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -130,7 +129,7 @@ func (r *Report) Steps() (steps []Step) {
 		}
 	}
 	if worst.Rule != "" {
-		steps = append(steps, Step{"Why", "kubectl apl explain " + phrase.ShellQuote(worst.Rule)})
+		steps = append(steps, Step{"Why", "kubectl apl explain " + finding.ShellQuote(worst.Rule)})
 	}
 	return steps
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -14,7 +15,7 @@ import (
 // answers returns advice for the user: the commands that resolve the conflicts that m has at key.
 func (j *judge) answers(key values.Path, m Merged) string {
 	_, isDecidable := m.Decided()
-	edit := "kubectl apl edit " + j.ID.String() + " --path " + phrase.ShellQuote(key.String())
+	edit := "kubectl apl edit " + j.ID.String() + " --path " + finding.ShellQuote(key.String())
 	switch {
 	case m.Has(treediff.Dropped):
 		return j.command("--keep", key) + " to keep the last value, or --unset for the chart's default"

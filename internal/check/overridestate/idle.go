@@ -28,7 +28,7 @@ func (k IdleKey) Explain(detector *secret.Detector) (why, next string) {
 		return "it reaches no object, because " + cause.String() + " wins", "set " + cause.String() + " instead"
 	}
 	return "it reaches no object while " + cause.String() + " is " + phrase.JSON(k.IsOn),
-		"also set " + phrase.ShellQuote(cause.Name()+"="+phrase.JSON(!k.IsOn))
+		"also set " + finding.ShellQuote(cause.Name()+"="+phrase.JSON(!k.IsOn))
 }
 
 // markIdle gives the state Idle to the overrides that would be ok, but reach no object.

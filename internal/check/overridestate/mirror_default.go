@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -84,7 +83,7 @@ func (j *judge) overDefault(leaf values.Leaf, defaults map[string]any) Override 
 	case leaf.Value != image:
 		image = j.detector.Mask(image)
 		o.Why = "the override is not the chart's default image at the mirror, which is " + image
-		o.Next = j.commandWith("--set "+phrase.ShellQuote(shown.String()+"="+image)) + ", or --keep to stop following"
+		o.Next = j.commandWith("--set "+finding.ShellQuote(shown.String()+"="+image)) + ", or --keep to stop following"
 	default:
 		return Override{State: Following}
 	}

@@ -7,7 +7,6 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
@@ -220,7 +219,7 @@ func (j *judge) dead(key values.Path) (Override, bool) {
 	for _, f := range j.Chart.Unread {
 		if unread := keyOf(f.Path); len(unread) > 0 && key.HasPrefix(unread) {
 			newKey := cmp.Or(likelyName(unread, f.Next), "NEW") // The finding's advice may suggest the right spelling.
-			shown := phrase.ShellQuote(f.Path + "=" + newKey)
+			shown := finding.ShellQuote(f.Path + "=" + newKey)
 			return Override{
 				State: Dead, Severity: finding.Warning, Why: "the chart does not read " + f.Path + "; " + f.Next,
 				Next: j.commandWith("--rename "+shown) + ", or --unset",
@@ -286,7 +285,7 @@ func (j *judge) stale(leaf values.Leaf, who string, before, after any) Override 
 }
 
 func (a App) command(flag string, key values.Path) string {
-	return a.commandWith(flag + " " + phrase.ShellQuote(key.String()))
+	return a.commandWith(flag + " " + finding.ShellQuote(key.String()))
 }
 
 func (a App) commandWith(flag string) string {

@@ -10,7 +10,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -80,9 +79,9 @@ func SyncCommand(apps ...string) string {
 // syncName returns the name of an Application as the program argocd takes it.
 func syncName(app *argocd.Application) string {
 	if namespace := app.Namespace(); namespace != "" && namespace != argocd.Namespace {
-		return phrase.ShellQuote(namespace + "/" + app.Name())
+		return finding.ShellQuote(namespace + "/" + app.Name())
 	}
-	return phrase.ShellQuote(app.Name())
+	return finding.ShellQuote(app.Name())
 }
 
 // missesFiles reports whether the app's manifest-generate-paths hides the change, so that Argo CD keeps its cached manifests.
@@ -119,9 +118,9 @@ func (s *syncing) heldRollout(e Edit) []Note {
 	if c.recreatedFor != "" || !slices.ContainsFunc(workload.PodFields(e.After), c.changes) {
 		return nil
 	}
-	next := "remove that setting with kubectl apl edit " + phrase.ShellQuote(workload.NameOf(e.ID))
+	next := "remove that setting with kubectl apl edit " + finding.ShellQuote(workload.NameOf(e.ID))
 	if !s.IsAssumed {
-		next += " --app " + phrase.ShellQuote(s.After.App.Name())
+		next += " --app " + finding.ShellQuote(s.After.App.Name())
 	}
 	if hold.EndsWithPod {
 		next = deletePods

@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -47,7 +48,7 @@ func (s *Assessment) Steps(app State, isRollback bool) Steps {
 	if resized == nil || !createsObjectsAgain(app) {
 		return Steps{}
 	}
-	application := "applications.argoproj.io " + phrase.ShellQuote(app.App.Name()) + inNamespace(cmp.Or(app.App.Namespace(), argocd.Namespace))
+	application := "applications.argoproj.io " + finding.ShellQuote(app.App.Name()) + inNamespace(cmp.Or(app.App.Namespace(), argocd.Namespace))
 	steps := Steps{ByObject: make([][]string, len(s.Objects)), Retry: retryCommand(application)}
 	first, last := resized[0], resized[len(resized)-1]
 	steps.ByObject[first] = []string{waitCommand(application, isRollback)}
@@ -106,14 +107,14 @@ func retryCommand(application string) string {
 		"metadata": object{"annotations": object{argocd.Refresh: "normal"}},
 		"status":   object{"operationState": nil},
 	}
-	return "kubectl patch " + application + " --type merge -p " + phrase.ShellQuote(phrase.JSON(patch))
+	return "kubectl patch " + application + " --type merge -p " + finding.ShellQuote(phrase.JSON(patch))
 }
 
 func inNamespace(namespace string) string {
 	if namespace == "" {
 		return ""
 	}
-	return " -n " + phrase.ShellQuote(namespace)
+	return " -n " + finding.ShellQuote(namespace)
 }
 
 // onlyResizes reports whether the object is a StatefulSet of whose immutable fields only the sizes of volumes change.
@@ -170,7 +171,7 @@ func sizeOf(template any) resource.Quantity {
 }
 
 func (o Object) statefulSet() string {
-	return "statefulset.apps" + inNamespace(o.ID.Namespace) + " " + phrase.ShellQuote(o.ID.Name)
+	return "statefulset.apps" + inNamespace(o.ID.Namespace) + " " + finding.ShellQuote(o.ID.Name)
 }
 
 // resizeCommands grow the claims that exist, and delete the StatefulSet. A claim cannot shrink.
@@ -193,10 +194,10 @@ func (o Object) resizeCommands() (commands []string) {
 func patchClaimsCommand(namespace string, claims []string, size string) string {
 	words := []string{"kubectl patch pvc" + inNamespace(namespace)}
 	for _, claim := range claims {
-		words = append(words, phrase.ShellQuote(claim))
+		words = append(words, finding.ShellQuote(claim))
 	}
 	patch := phrase.JSON(object{"spec": object{"resources": object{"requests": object{"storage": size}}}})
-	return strings.Join(append(words, "-p", phrase.ShellQuote(patch)), " ")
+	return strings.Join(append(words, "-p", finding.ShellQuote(patch)), " ")
 }
 
 // checkCommands fail unless the StatefulSet comes back with its new sizes. By default, Argo CD pauses for at most 80

@@ -8,7 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -75,10 +75,10 @@ func (b Branch) String() string {
 func (b Branch) SwitchCommand(git string, old Branch) string {
 	var commands []string
 	if (Branch{b.URL, "HEAD"}).Differs(old) {
-		commands = append(commands, git+" remote set-url origin "+phrase.ShellQuote(argocd.RedactURL(b.URL)))
+		commands = append(commands, git+" remote set-url origin "+finding.ShellQuote(argocd.RedactURL(b.URL)))
 	}
 	if (Branch{"", b.Revision}).Differs(old) {
-		commands = append(commands, git+" fetch", git+" switch "+phrase.ShellQuote(argocd.ShortRevision(b.Revision)))
+		commands = append(commands, git+" fetch", git+" switch "+finding.ShellQuote(argocd.ShortRevision(b.Revision)))
 	}
 	return strings.Join(append(commands, git+" pull"), " && ")
 }

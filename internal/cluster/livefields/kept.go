@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/managedfields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -121,15 +122,15 @@ func (k Kept) Command() string {
 	if guard, isNeeded := k.guard(); isNeeded {
 		patch = slices.Insert(patch, 0, guard)
 	}
-	return "kubectl patch " + k.arguments() + " --type json -p " + phrase.ShellQuote(phrase.JSON(patch))
+	return "kubectl patch " + k.arguments() + " --type json -p " + finding.ShellQuote(phrase.JSON(patch))
 }
 
 // arguments returns the arguments of kubectl that select the object.
 func (k Kept) arguments() string {
 	resource := phrase.Join(".", strings.ToLower(k.Object.Kind), k.Object.Group)
-	words := phrase.ShellQuote(resource) + " " + phrase.ShellQuote(k.Object.Name)
+	words := finding.ShellQuote(resource) + " " + finding.ShellQuote(k.Object.Name)
 	if k.Object.Namespace != "" {
-		words += " -n " + phrase.ShellQuote(k.Object.Namespace)
+		words += " -n " + finding.ShellQuote(k.Object.Namespace)
 	}
 	return words
 }

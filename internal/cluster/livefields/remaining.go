@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // maxNamed limits the fields of one object that a text names.
@@ -135,7 +136,7 @@ func (c removalCheck) obstacleOf(left leftover) string {
 // the sync policy.
 func syncCommand(a *argocd.Application) string {
 	operation := map[string]any{"operation": map[string]any{"sync": map[string]any{"syncOptions": a.PolicyOptions()}}}
-	return "kubectl patch " + cluster.KubectlArguments(a.Namespace(), a.Name()) + " --type merge -p " + phrase.ShellQuote(phrase.JSON(operation))
+	return "kubectl patch " + cluster.KubectlArguments(a.Namespace(), a.Name()) + " --type merge -p " + finding.ShellQuote(phrase.JSON(operation))
 }
 
 // String names the fields and their object, or only the object.

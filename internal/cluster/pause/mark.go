@@ -12,7 +12,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 const (
@@ -88,7 +88,7 @@ func Foreign(a *argocd.Application) bool {
 func Command(namespace string, names ...string) string {
 	var quoted []string
 	for _, name := range names {
-		quoted = append(quoted, phrase.ShellQuote(name))
+		quoted = append(quoted, finding.ShellQuote(name))
 	}
 	return "kubectl annotate applications.argoproj.io " + strings.Join(quoted, " ") + " -n " + namespace +
 		" " + argocd.SkipReconcile + "- " + argocd.Paused + "-"

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // stallRemedy returns a command that sets ignoreResourceStatusField in argocd-cm and keeps the other compare options.
@@ -30,7 +30,7 @@ func (c *checker) stallRemedy() string {
 		return "after the move: kubectl apl values argocd/argocd --fetch --push --set-string " + setOptions(options)
 	}
 	patch := "data: {" + key + ": " + strconv.Quote(argocd.CompareOptionsText(options)) + "}"
-	command := "kubectl patch configmap argocd-cm -n " + argocd.Namespace + " --type merge -p " + phrase.ShellQuote(patch)
+	command := "kubectl patch configmap argocd-cm -n " + argocd.Namespace + " --type merge -p " + finding.ShellQuote(patch)
 	if unread {
 		return "if argocd-cm has no " + key + " yet: " + command
 	}

@@ -98,7 +98,7 @@ func (f *RootFailure) Step() string {
 	case f.HasEnded:
 		return "fix the cause; if that takes no commit, let Argo CD try again: " + f.resetCommand()
 	}
-	return "kubectl describe applications.argoproj.io " + phrase.ShellQuote(f.root.Name()) + " -n " + f.root.Namespace()
+	return "kubectl describe applications.argoproj.io " + finding.ShellQuote(f.root.Name()) + " -n " + f.root.Namespace()
 }
 
 // resetCommand returns the command that drops the last comparison and the record of the last sync, so that Argo CD writes
@@ -106,12 +106,12 @@ func (f *RootFailure) Step() string {
 func (f *RootFailure) resetCommand() string {
 	var names []string
 	for _, name := range slices.Concat(f.Stalled, []string{f.root.Name()}) {
-		names = append(names, phrase.ShellQuote(name))
+		names = append(names, finding.ShellQuote(name))
 	}
 	status := map[string]any{"operationState": nil, "sync": nil}
 	for _, key := range f.refusedKeys {
 		status[key] = nil
 	}
-	patch := phrase.ShellQuote(phrase.JSON(map[string]any{"status": status}))
+	patch := finding.ShellQuote(phrase.JSON(map[string]any{"status": status}))
 	return "kubectl patch applications.argoproj.io " + strings.Join(names, " ") + " -n " + f.root.Namespace() + " --type merge -p " + patch
 }

@@ -12,7 +12,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -102,7 +101,7 @@ func (i *intent) keptNulls(ctx context.Context) (found []finding.Finding) {
 			kind := slices.MinFunc(ids, syncrisk.CompareIDs).Kind
 			found = append(found, FindingAt(i.app, leaf.Path, ruleNull, finding.Warning,
 				"a null removes only a default of the chart; this one reaches a "+kind+", where it can become an empty value or 0",
-				"remove the key with --remove "+phrase.ShellQuote(overridestate.ShownKey(i.app.Detector, leaf.Path).String())))
+				"remove the key with --remove "+finding.ShellQuote(overridestate.ShownKey(i.app.Detector, leaf.Path).String())))
 		}
 	}
 	return found

@@ -239,7 +239,7 @@ func (e *EditResult) noteBranch(ctx context.Context) {
 	case !other.IsForPullRequest:
 		e.add([]finding.Finding{{
 			Rule: syncrisk.RuleOtherBranch, Severity: finding.Warning, App: e.App, File: e.files.editable().path, Message: other.String(),
-			Next: "make the edit after git switch " + phrase.ShellQuote(other.Name) + ", or merge it there",
+			Next: "make the edit after git switch " + finding.ShellQuote(other.Name) + ", or merge it there",
 		}})
 	case !e.Changes: // The preview of a change names the branch itself.
 		e.Notes = append(e.Notes, other.String()+".")

@@ -16,6 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/appset"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // maxNamed limits the apps that a message names.
@@ -124,7 +125,7 @@ func namedLikeUnknown(apps []*App, name string) error {
 	}
 	var names []string
 	for _, p := range fitting {
-		names = append(names, phrase.ShellQuote(p.Name()))
+		names = append(names, finding.ShellQuote(p.Name()))
 	}
 	const format = "git does not show an app %q, but the ApplicationSet %s may generate it; pass %s, or name all such apps as %s"
 	return fmt.Errorf(format, name, fitting[0].After.Name, fitting[0].After.Assumptions[0].Flag, strings.Join(names[:min(len(names), maxNamed)], " or "))

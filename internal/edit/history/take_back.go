@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -241,7 +242,7 @@ func (f undoFinder) restoreChoices(ctx context.Context, c *commit, of Request, h
 		if err != nil {
 			const format = "cannot take back what commit %.10s did to %s: %w; change it with kubectl apl edit %s --path %s"
 			name := h.masker.PathText(key)
-			return nil, fmt.Errorf(format, c.id, name, err, of.App, phrase.ShellQuote(name))
+			return nil, fmt.Errorf(format, c.id, name, err, of.App, finding.ShellQuote(name))
 		}
 		all = append(all, restored)
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -19,7 +20,7 @@ func (h *History) undo(n *node, entry *Entry, changes []change, dir string) (com
 	git := "git"
 	target := h.id.String()
 	if dir != "" {
-		git += " -C " + phrase.ShellQuote(dir)
+		git += " -C " + finding.ShellQuote(dir)
 	}
 	flags, note, overwrites := h.undoFlags(changes)
 	// Suggest no push if the user should check the result first, or if the commit itself is not pushed.
@@ -94,10 +95,10 @@ func isUntypable(step values.Step) bool {
 
 func (e inverse) flag() string {
 	if e.unset {
-		return "--unset " + phrase.ShellQuote(e.path.String())
+		return "--unset " + finding.ShellQuote(e.path.String())
 	}
 	if e.removes {
-		return "--remove " + phrase.ShellQuote(e.path.String())
+		return "--remove " + finding.ShellQuote(e.path.String())
 	}
 	return valuesedit.SetFlag(e.path.Name(), e.value)
 }

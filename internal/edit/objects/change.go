@@ -9,7 +9,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -174,7 +173,7 @@ func (a *appChange) stepAfterFailedProof(w wantedObject, field treediff.Path) st
 	if a.Argo == nil || len(a.Argo.Uncommitted()) > 0 {
 		return "commit or discard the changes of its files"
 	}
-	return "find the file that sets it with kubectl apl why " + w.Name() + " " + phrase.ShellQuote(a.shownPath(field)) + " --app " + phrase.ShellQuote(a.Name)
+	return "find the file that sets it with kubectl apl why " + w.Name() + " " + finding.ShellQuote(a.shownPath(field)) + " --app " + finding.ShellQuote(a.Name)
 }
 
 // editedObjects returns the documents that the app has after an edit: those of the preview if it has kept them, or else a new render.
@@ -248,7 +247,7 @@ func (a *appChange) commands(edited *appedit.EditResult) []string {
 	for _, edit := range a.edits {
 		// Flag is the edit as a command-line flag, or "" if no flag can express it.
 		if edit.Flag() == "" {
-			inEditor = append(inEditor, a.command("edit", "--path "+phrase.ShellQuote(edited.Hidden.Path(edit.Path))))
+			inEditor = append(inEditor, a.command("edit", "--path "+finding.ShellQuote(edited.Hidden.Path(edit.Path))))
 			continue
 		}
 		flags = append(flags, edit.Flag())
@@ -256,7 +255,7 @@ func (a *appChange) commands(edited *appedit.EditResult) []string {
 		selectsItemByIndex := len(key) < len(edit.Path) && !itempath.HasSelector(edit.Path)
 		// Helm's --set with an index copies the whole list. The copy needs --follow to get the platform's later changes.
 		if edit.Operation == valuesedit.Set && selectsItemByIndex && edited.Chosen.Follows(key) {
-			followFlags = append(followFlags, "--follow "+phrase.ShellQuote(edited.Hidden.Path(itempath.Of(key))))
+			followFlags = append(followFlags, "--follow "+finding.ShellQuote(edited.Hidden.Path(itempath.Of(key))))
 		}
 	}
 	if flags == nil {

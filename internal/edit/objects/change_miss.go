@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/templatereads"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -66,7 +67,7 @@ func (r *renderedApp) describePlace(place templatereads.Place) string {
 
 // searchCommand returns the command that searches the chart's keys for the name of a field.
 func (r *renderedApp) searchCommand(field treediff.Path) string {
-	return r.command("values", "--search "+phrase.ShellQuote(r.Detector.MaskPath(values.PathOf(searchWord(field)))[0].Key))
+	return r.command("values", "--search "+finding.ShellQuote(r.Detector.MaskPath(values.PathOf(searchWord(field)))[0].Key))
 }
 
 // searchWord returns the name of a field that a key is likeliest to have too. The names of a map's entries are the user's own,
@@ -96,5 +97,5 @@ func (a *appChange) describeSwitch(miss keysearch.Miss) (reason, command string)
 	}
 	reason += "; set " + strings.Join(others, " or ") + " instead"
 	parent := key[:len(key)-1]
-	return reason, a.command("values", "--path "+phrase.ShellQuote(parent.String()))
+	return reason, a.command("values", "--path "+finding.ShellQuote(parent.String()))
 }

@@ -14,9 +14,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 )
 
@@ -161,14 +161,14 @@ func (a *appChange) withImage(ctx context.Context, current templateTrial, w want
 
 // templateCommand returns the command that changes one constant image of an object in its template.
 func (a *appChange) templateCommand(w wantedObject, field treediff.Path) string {
-	flags := " --app " + phrase.ShellQuote(a.Name) + " --file " + phrase.ShellQuote(a.templateOf(w.Object.ID, field))
+	flags := " --app " + finding.ShellQuote(a.Name) + " --file " + finding.ShellQuote(a.templateOf(w.Object.ID, field))
 	isInContainer := len(field) > 2 && strings.HasSuffix(field[len(field)-3].Key, "ontainers")
 	if !isInContainer {
-		return "kubectl apl edit " + phrase.ShellQuote(w.Name()) + flags
+		return "kubectl apl edit " + finding.ShellQuote(w.Name()) + flags
 	}
 	container := treediff.At(w.want.After, field[:len(field)-1])
 	argument := kubefields.NestedString(container, "name") + "=" + kubefields.NestedString(container, "image")
-	return "kubectl apl set image " + phrase.ShellQuote(w.Name()) + " " + phrase.ShellQuote(a.hide(argument)) + flags
+	return "kubectl apl set image " + finding.ShellQuote(w.Name()) + " " + finding.ShellQuote(a.hide(argument)) + flags
 }
 
 // commonTemplate returns the one template that has all wanted fields of some apps as constant images, or "".

@@ -12,7 +12,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/output"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
@@ -20,6 +19,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/render/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -98,7 +98,7 @@ func (r *renderedApp) shownPath(path treediff.Path) string {
 
 // command returns a command of the plugin for the app, such as "kubectl apl values docs/wiki --set a=b".
 func (r *renderedApp) command(name, flags string) string {
-	return "kubectl apl " + name + " " + phrase.ShellQuote(r.Name) + " " + flags
+	return "kubectl apl " + name + " " + finding.ShellQuote(r.Name) + " " + flags
 }
 
 // objects returns the app's rendered objects for which isWanted is true. To save parsing, it first calls isWanted with

@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -119,7 +120,7 @@ func refuseInheritedRemoval(change workload.Change, w wantedObject) wantedObject
 		if _, isSet := change.Literals[v.Variable]; !isSet && !v.IsHidden {
 			command := "kubectl apl edit configmap/" + v.ConfigMap
 			if w.app.Argo != nil { // Each environment can have a ConfigMap of that name.
-				command += " --app " + phrase.ShellQuote(w.app.Name)
+				command += " --app " + finding.ShellQuote(w.app.Name)
 			}
 			w.refusal = w.app.hide("it takes " + v.Variable + " from a ConfigMap; remove it there, with " + command)
 		}

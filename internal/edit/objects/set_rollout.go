@@ -5,7 +5,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // This file keeps set replicas from starting a Deployment that a Rollout only takes its template from.
@@ -22,7 +22,7 @@ func (t Target) whyNotScaled(wanted map[string]any) string {
 		}
 		command := fmt.Sprintf("kubectl apl set replicas %s %d", rollout.Name(), *count)
 		if t.app.Argo != nil { // Each environment can have a Rollout of that name.
-			command += " --app " + phrase.ShellQuote(t.app.Name)
+			command += " --app " + finding.ShellQuote(t.app.Name)
 		}
 		return t.app.hide(rollout.Name() + " runs its pods, and only takes the template from it; run " + command)
 	}

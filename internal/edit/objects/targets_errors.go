@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // maxChoices limits the objects that an error names.
@@ -34,7 +35,7 @@ func ambiguous(text string, found []Target) error {
 	hasArgoApp := slices.ContainsFunc(found, func(t Target) bool { return t.app.Argo != nil })
 	if apps := group.By(found, func(t Target) string { return t.app.Name }); hasArgoApp && len(apps) > 1 {
 		for _, same := range apps {
-			choices = append(choices, phrase.ShellQuote(same[0].app.Name))
+			choices = append(choices, finding.ShellQuote(same[0].app.Name))
 		}
 		return SeveralAppsError{object: text, apps: choices, advice: "add --app with"}
 	}

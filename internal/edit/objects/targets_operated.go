@@ -8,9 +8,9 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 )
 
@@ -29,15 +29,15 @@ func (t Target) explain(err error) error {
 	if inPatch != nil {
 		return fmt.Errorf("%w, which its pods get from %s; change that with %s", cause, configMap.Name(), configMap.editCommand())
 	}
-	return fmt.Errorf("%w; look for a key with %s", cause, t.app.command("values", "--search "+phrase.ShellQuote(missing.Field)))
+	return fmt.Errorf("%w; look for a key with %s", cause, t.app.command("values", "--search "+finding.ShellQuote(missing.Field)))
 }
 
 // editCommand returns the command that opens the object in an editor.
 func (t Target) editCommand() string {
 	if t.app.Argo != nil {
-		return "kubectl apl edit " + phrase.ShellQuote(t.Name()) + " --app " + phrase.ShellQuote(t.app.Name)
+		return "kubectl apl edit " + finding.ShellQuote(t.Name()) + " --app " + finding.ShellQuote(t.app.Name)
 	}
-	return "kubectl apl edit " + phrase.ShellQuote(t.Name()) + " -n " + t.namespace()
+	return "kubectl apl edit " + finding.ShellQuote(t.Name()) + " -n " + t.namespace()
 }
 
 // inPatch returns the ConfigMap of the same app that patches the target's Deployment, and the values that the patch has

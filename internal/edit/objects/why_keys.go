@@ -7,10 +7,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/origin"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -135,15 +135,15 @@ func (d keyDescriber) commandFor(source keysearch.Source) string {
 	var flag string
 	switch source.Takes.(type) { // Takes is an example of a value that the key accepts.
 	case nil: // The key takes a string of several lines, which is best changed in an editor.
-		return d.app.command("edit", "--path "+phrase.ShellQuote(d.hidden.Path(source.Key)))
+		return d.app.command("edit", "--path "+finding.ShellQuote(d.hidden.Path(source.Key)))
 	case map[string]any:
-		flag = "--set-string " + phrase.ShellQuote(name+".NAME=VALUE")
+		flag = "--set-string " + finding.ShellQuote(name+".NAME=VALUE")
 	case []any:
-		flag = "--append-json " + phrase.ShellQuote(itempath.String(shown)+"=ITEM")
+		flag = "--append-json " + finding.ShellQuote(itempath.String(shown)+"=ITEM")
 	case string:
-		flag = "--set-string " + phrase.ShellQuote(name+"=VALUE")
+		flag = "--set-string " + finding.ShellQuote(name+"=VALUE")
 	default:
-		flag = "--set " + phrase.ShellQuote(name+"=VALUE")
+		flag = "--set " + finding.ShellQuote(name+"=VALUE")
 	}
 	return d.hidden.Name(d.app.command("values", flag))
 }

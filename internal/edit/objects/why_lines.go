@@ -9,9 +9,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/origin"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -43,7 +43,7 @@ func (t Target) addLines(ctx context.Context, result *FieldOrigin, field treedif
 			key := FieldKey{
 				Fields: []string{t.app.shownPath(path)}, Key: mask.HideInName(secrets, t.app.shownPath(place.Path)), Set: true, Value: place.Value,
 				Origin: new(originOf(place)), ValuePast: t.app.repo.PastOfLine(ctx, t.app.App, originOf(place), secrets.Hide),
-				Command: "kubectl apl edit " + phrase.ShellQuote(t.Name()) + " --app " + phrase.ShellQuote(t.app.Name),
+				Command: "kubectl apl edit " + finding.ShellQuote(t.Name()) + " --app " + finding.ShellQuote(t.app.Name),
 			}
 			if isMasked {
 				key.Value = scalar.Value

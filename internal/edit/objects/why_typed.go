@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 )
 
@@ -69,7 +70,7 @@ func (t Target) ambiguousField(ctx context.Context, typed treediff.Path, fields 
 	hidden := t.app.Hider(ctx)
 	var choices []string
 	for _, field := range fields {
-		choices = append(choices, phrase.ShellQuote(hidden.Path(field)))
+		choices = append(choices, finding.ShellQuote(hidden.Path(field)))
 	}
 	return fmt.Errorf("%s names %d fields of %s; use one of %s", hidden.Path(typed), len(fields), t.Name(), phrase.List(choices, maxChoices))
 }

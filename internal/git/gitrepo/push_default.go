@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo/internal/gitconfig"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // tracking returns the remote and the ref that a branch pulls from. Both are "" for a branch without an upstream.
@@ -85,7 +86,7 @@ func (r *Repo) PushByHand() (args string, refusal error) {
 }
 
 func pushUnderOwnName(branch string, u Upstream) string {
-	return "push -u " + phrase.ShellQuote(u.Remote) + " " + phrase.ShellQuote(branch)
+	return "push -u " + finding.ShellQuote(u.Remote) + " " + finding.ShellQuote(branch)
 }
 
 func errOtherName(branch string, u Upstream) error {
@@ -99,5 +100,5 @@ func (p *push) pull(options string) string {
 	if _, tracked := p.repo.tracking(p.head.Branch); tracked == branchPrefix+p.Branch {
 		return command
 	}
-	return command + " " + phrase.ShellQuote(p.Remote) + " " + phrase.ShellQuote(p.Branch)
+	return command + " " + finding.ShellQuote(p.Remote) + " " + finding.ShellQuote(p.Branch)
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/submission"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/scan"
@@ -43,7 +42,7 @@ func (s *Submission) decide(ctx context.Context, in Input) error {
 		return nil
 	}
 	if !found {
-		s.refuse(fault(RuleNotMoved, "custom values file not found in HEAD", "run kubectl apl migrate "+phrase.ShellQuote(s.App)+", or update the clone"))
+		s.refuse(fault(RuleNotMoved, "custom values file not found in HEAD", "run kubectl apl migrate "+finding.ShellQuote(s.App)+", or update the clone"))
 		return nil
 	}
 	live, err := s.application(ctx, in)

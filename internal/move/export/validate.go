@@ -8,7 +8,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -48,7 +47,7 @@ func (p *planner) checkInline(o object, file string, tree map[string]any) []find
 	}
 	found := slices.DeleteFunc(check.Application(a), func(f finding.Finding) bool { return f.Rule != check.RuleInline })
 	for i := range found {
-		found[i].File, found[i].Next = file, "migrate it with its values: kubectl apl migrate "+phrase.ShellQuote(o.name())
+		found[i].File, found[i].Next = file, "migrate it with its values: kubectl apl migrate "+finding.ShellQuote(o.name())
 	}
 	return found
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -53,6 +52,6 @@ func (d *decision) reportHidden() {
 		path := overridestate.ShownKey(d.detector, h.Path).String()
 		line, column := d.custom.Position(h.Path)
 		d.add(finding.Finding{Rule: overridestate.RuleStale, Severity: finding.Warning, File: d.custom.Name, Line: line, Column: column, Path: path,
-			Message: h.message, Next: "to let it take effect: kubectl apl values " + d.id.String() + " --unset " + phrase.ShellQuote(path) + " --write"})
+			Message: h.message, Next: "to let it take effect: kubectl apl values " + d.id.String() + " --unset " + finding.ShellQuote(path) + " --write"})
 	}
 }

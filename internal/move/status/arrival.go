@@ -40,12 +40,12 @@ func (r *reporter) paused(live *argocd.Application) reason {
 		return reason{codePauseOverdue, "paused by an apl-controller that no longer runs, so it neither syncs nor heals", r.releaseCommand(), true}
 	}
 	why := "paused by " + r.masked(mark.By) + " until it has chart " + r.masked(argocd.ShortRevision(mark.Chart.Revision)) + ", at most until " + until
-	return reason{controllerstatus.Paused, why, "kubectl apl status --watch" + r.rootFlag() + r.in.ClusterFlags, true}
+	return reason{controllerstatus.Paused, why, "kubectl apl status --watch" + r.rootFlag(), true}
 }
 
 func (r *reporter) suspended(live *argocd.Application, suspension pause.Suspension) reason {
 	id, _ := live.ID() // A platform app has one.
-	next := "kubectl apl resume " + id.String() + r.rootFlag() + r.in.ClusterFlags
+	next := "kubectl apl resume " + id.String() + r.rootFlag()
 	why := "suspended"
 	if suspension.Reason != "" {
 		why += " (" + r.masked(suspension.Reason) + ")"
@@ -82,7 +82,7 @@ func (r *reporter) releaseCommand() string {
 		}
 	}
 	slices.Sort(names)
-	r.release = pause.Command(r.in.Namespace, names...) + r.in.ClusterFlags
+	r.release = pause.Command(r.in.Namespace, names...)
 	return r.release
 }
 

@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -34,7 +34,7 @@ func (r *reporter) doubt(live *argocd.Application, verdict synced.Verdict, back 
 // confirmCommand returns the command that has apps refreshed, or that waits for the controller to do so.
 func (r *reporter) confirmCommand() string {
 	if r.in.Controller.Is(controllerstatus.Running) && !r.in.Controller.Suspended {
-		return "kubectl apl status --watch" + r.in.RepoFlags + r.rootFlag() + r.in.ClusterFlags
+		return "kubectl apl status --watch" + r.rootFlag()
 	}
 	return r.reconcileCommand()
 }
@@ -60,7 +60,7 @@ func (r *reporter) wayBack(ctx context.Context, id app.ID, live *argocd.Applicat
 		commits = append(commits, fmt.Sprintf("%.10s", last.ID))
 	}
 	if commits == nil {
-		return "take the platform's change back in the console (kubectl apl history " + id.String() + r.in.RepoFlags + " shows it)"
+		return "take the platform's change back in the console (kubectl apl history " + id.String() + " shows it)"
 	}
 	git := "git -C " + r.in.RepoDir
 	return "undo the change: " + git + " revert --no-edit " + strings.Join(commits, " ") + " && " + git + " push"
@@ -88,6 +88,6 @@ func (r *reporter) refusalNext(live *argocd.Application, refused synced.Refusal,
 	if object.Kind != "StatefulSet" || last == "" {
 		return advice
 	}
-	diff := fmt.Sprintf("kubectl apl diff %s --base %.10s", phrase.ShellQuote(live.Name()), last)
-	return advice + "; if only a volume's size changes, get the steps with " + diff + r.in.RepoFlags + r.in.ClusterFlags
+	diff := fmt.Sprintf("kubectl apl diff %s --base %.10s", finding.ShellQuote(live.Name()), last)
+	return advice + "; if only a volume's size changes, get the steps with " + diff
 }

@@ -38,5 +38,5 @@ func (r *reporter) servesValuesRepo(a *App) reason {
 }
 
 func (r *reporter) rollbackCommand(apps ...string) string {
-	return "kubectl apl rollback " + strings.Join(apps, " ") + " --push" + r.in.RepoFlags + r.rootFlag() + r.in.ClusterFlags
+	return "kubectl apl rollback " + strings.Join(apps, " ") + " --push" + r.rootFlag()
 }

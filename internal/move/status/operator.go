@@ -11,7 +11,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
@@ -24,7 +23,7 @@ import (
 func (r *reporter) operatorActive() bool { return liveapps.CheckOperator(r.in.Operator).Active }
 
 func (r *reporter) reconcileCommand() string {
-	return "kubectl apl reconcile --push --wait" + r.in.RepoFlags + r.rootFlag() + r.in.ClusterFlags
+	return "kubectl apl reconcile --push --wait" + r.rootFlag()
 }
 
 // behind returns a reason if git lags behind the spec.source that apl-operator wrote. Argo CD ignores that field in a
@@ -58,7 +57,7 @@ func (r *reporter) behind(inGit inventory.App, live *argocd.Application) reason 
 		return r.chartBehind(otherChart)
 	default:
 		return reason{codeGitBehind, otherChart + "; check out apl-core at the new version, reconcile, and push",
-			"kubectl apl reconcile --helmfile apl-core --revision " + phrase.ShellQuote(wanted) + r.in.RepoFlags, true}
+			"kubectl apl reconcile --helmfile apl-core --revision " + finding.ShellQuote(wanted), true}
 	}
 	if paths := live.Annotation(argocd.RefreshPaths); paths != argocd.WatchValueFiles(paths, form.ID) {
 		return reason{codeEditsHidden, "annotation " + argocd.RefreshPaths + " can hide edits; add the absolute paths of both value files",
@@ -105,7 +104,7 @@ func (r *reporter) readGates() {
 	gates, err := settings.ReadEnabledFlags(r.readFile)
 	if err != nil {
 		r.platform = append(r.platform, finding.Finding{Rule: "settings-parse", Severity: finding.Info,
-			Message: "disabled apps not checked: " + r.masked(err.Error()), Next: "kubectl apl validate" + r.in.RepoFlags})
+			Message: "disabled apps not checked: " + r.masked(err.Error()), Next: "kubectl apl validate"})
 		return
 	}
 	r.gate = gates.Gate
@@ -131,7 +130,7 @@ func (r *reporter) disabled(id app.ID, e evidence) reason {
 	case e.live.Deleting():
 		return reason{codeDisabled, why + "; it is being deleted", "", false}
 	case e.live.HasSources() && (!e.operator || !hasSource(e.live)):
-		return reason{codeDisabled, why + ", but its Application is still there", "kubectl apl remove " + id.String() + r.in.RepoFlags + r.rootFlag() + r.in.ClusterFlags, true}
+		return reason{codeDisabled, why + ", but its Application is still there", "kubectl apl remove " + id.String() + r.rootFlag(), true}
 	}
 	return reason{codeDisabled, why + ": a running apl-operator deletes it with its data", "", false}
 }

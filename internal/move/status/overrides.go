@@ -3,7 +3,6 @@ package status
 import (
 	"context"
 	"slices"
-	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -24,11 +23,6 @@ func (r *reporter) checkOverrides(ctx context.Context, found repoApp, result *en
 	}
 	a.WarningsOnly = true
 	result.overrides = slices.DeleteFunc(a.Findings(ctx, r.in.Detector), func(f finding.Finding) bool { return f.Severity == finding.Info })
-	// Insert RepoFlags into each suggested command. Such a command always has the form "... APP --flag".
-	appArgument := " " + a.ID.String()
-	for i, f := range result.overrides {
-		result.overrides[i].Next = strings.ReplaceAll(f.Next, appArgument+" --", appArgument+r.in.RepoFlags+" --")
-	}
 }
 
 func isConflict(f finding.Finding) bool { return f.Rule == overridestate.RuleConflict }

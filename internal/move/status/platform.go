@@ -27,7 +27,7 @@ func (r *reporter) rootFindings() (out []finding.Finding) {
 	if failure := r.rootFailure; failure != nil {
 		found := finding.Finding{
 			Rule: ruleRootFailing, Severity: finding.Warning,
-			Message: "root app " + r.in.RootApp + " " + failure.Cause, Next: failure.Step() + r.in.ClusterFlags,
+			Message: "root app " + r.in.RootApp + " " + failure.Cause, Next: failure.Step(),
 		}
 		if failure.IsStall() {
 			found.Rule = preflight.RuleRootStalls

@@ -68,14 +68,14 @@ func (r *reporter) notSynced(name string, e evidence) reason {
 	case e.root == nil && e.file && held.waits && (r.pushed != nil || r.committed != nil && !r.committed[name]):
 		return reason{held.code, "its Application file " + held.why, held.next, true}
 	case e.root == nil && root == argocd.RootApp && r.in.Operator.Running():
-		return reason{codeNoRootApp, "waiting for apl-operator to create the root app " + root, "kubectl apl status --watch" + r.in.RepoFlags + r.in.ClusterFlags, true}
+		return reason{codeNoRootApp, "waiting for apl-operator to create the root app " + root, "kubectl apl status --watch", true}
 	case e.root == nil && r.in.Repo == nil:
 		return reason{codeNoRootApp, "there is no root app " + root, "kubectl apl bootstrap --help", true}
 	case e.root == nil:
-		return reason{codeNoRootApp, "there is no root app " + root, "kubectl apl bootstrap" + r.in.RepoFlags + r.rootFlag() + r.in.ClusterFlags, true}
+		return reason{codeNoRootApp, "there is no root app " + root, "kubectl apl bootstrap" + r.rootFlag(), true}
 	case e.root.Reported().Sync == "" && !r.trouble(e.root).waits:
 		return reason{controllerstatus.NotApplied, "waiting for Argo CD to refresh the root app " + root,
-			"kubectl get pods -n " + r.in.Namespace + r.in.ClusterFlags, true}
+			"kubectl get pods -n " + r.in.Namespace, true}
 	case !e.root.Compared():
 		return r.rootFailing(e.root)
 	case !e.inGit && e.file && held.waits:
@@ -86,7 +86,7 @@ func (r *reporter) notSynced(name string, e evidence) reason {
 		return reason{CodeAutoSyncOff, "the root app " + root + " has auto-sync off", r.handoffCommand("apps" + r.rootFlag()), true}
 	case e.live == nil && !e.file:
 		return reason{codeNoApplication, "has value files, but no Application in the repo or the cluster",
-			"kubectl apl validate" + r.in.RepoFlags, true}
+			"kubectl apl validate", true}
 	}
 	return reason{controllerstatus.NotApplied, "the root app " + root + " has not applied its Application file" + r.detail(e.root), r.syncCommand(e.root), true}
 }
@@ -106,7 +106,7 @@ func (r *reporter) notPushed(name string) reason {
 func (r *reporter) rootFailing(root *argocd.Application) reason {
 	subject := "the root app " + root.Name()
 	if r.rootFailure.IsStall() {
-		return reason{codeRootAppFailing, subject + " has stalled", r.rootFailure.Step() + r.in.ClusterFlags, true}
+		return reason{codeRootAppFailing, subject + " has stalled", r.rootFailure.Step(), true}
 	}
 	detail := r.detail(root)
 	if refusal, isFailing := synced.Failing(root); isFailing {
@@ -125,10 +125,10 @@ func (r *reporter) rootFlag() string {
 
 // describeCommand returns the command that shows the status of an Application.
 func (r *reporter) describeCommand(name string) string {
-	return fmt.Sprintf("kubectl describe applications.argoproj.io %s -n %s%s", name, r.in.Namespace, r.in.ClusterFlags)
+	return fmt.Sprintf("kubectl describe applications.argoproj.io %s -n %s", name, r.in.Namespace)
 }
 
 // refreshCommand returns the command that makes Argo CD compare an Application with git.
 func (r *reporter) refreshCommand(name string) string {
-	return fmt.Sprintf("kubectl annotate applications.argoproj.io %s -n %s argocd.argoproj.io/refresh=normal --overwrite%s", name, r.in.Namespace, r.in.ClusterFlags)
+	return fmt.Sprintf("kubectl annotate applications.argoproj.io %s -n %s argocd.argoproj.io/refresh=normal --overwrite", name, r.in.Namespace)
 }

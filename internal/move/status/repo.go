@@ -106,5 +106,5 @@ func (r *reporter) incomparable(a *App, f *finding.Finding) reason {
 }
 
 func (r *reporter) diffCommand(name string) string {
-	return "kubectl apl diff " + name + r.in.RepoFlags + r.in.ClusterFlags
+	return "kubectl apl diff " + name
 }

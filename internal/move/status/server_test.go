@@ -84,7 +84,7 @@ func TestStages(t *testing.T) {
 		t.Fatal(err)
 	}
 	l := &life{t: t, server: server, client: client}
-	l.in = status.Input{Repo: files{}.repo(), Detector: secret.New(), RootApp: argocd.RootApp, Namespace: "argocd", RepoDir: "values", RepoFlags: " --repo=values"}
+	l.in = status.Input{Repo: files{}.repo(), Detector: secret.New(), RootApp: argocd.RootApp, Namespace: "argocd", RepoDir: "values"}
 	l.in.Comparer = &compare.Comparer{Detector: l.in.Detector}
 	const (
 		again   = "kubectl annotate applications.argoproj.io gitops-ns-argocd -n argocd argocd.argoproj.io/refresh=normal --overwrite"

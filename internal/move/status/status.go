@@ -119,10 +119,8 @@ type Input struct {
 	RootApp, Namespace string
 	// Names selects apps by namespace/releaseName or by app name. An empty list selects all.
 	Names []string
-	// ClusterFlags and RepoFlags are appended to suggested commands that use the cluster or the repo. Each starts with a
-	// space, as in " --context=x". The plugin leaves them empty, and adds its flags when it prints.
 	// RepoDir is the shell-quoted path of the repo.
-	ClusterFlags, RepoFlags, RepoDir string
+	RepoDir string
 	// Now returns the current time. If it is nil, no pause counts as overdue.
 	Now func() time.Time
 	// Progress, if not nil, is called before each app is checked.

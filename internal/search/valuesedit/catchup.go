@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -89,7 +89,7 @@ func (e *editor) withPlatformChanges(ctx context.Context, before overridestate.A
 		value, conflicts := treediff.Apply(treediff.Diff(old, edited), m.Value)
 		if len(conflicts) > 0 {
 			const format = "the override of %s lacks a change of the platform at the edited place; first run kubectl apl values %s --follow %s --write"
-			return nil, false, fmt.Errorf(format, e.name(key), before.ID, phrase.ShellQuote(e.name(key)))
+			return nil, false, fmt.Errorf(format, e.name(key), before.ID, finding.ShellQuote(e.name(key)))
 		}
 		return value, true, nil
 	}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -35,7 +36,7 @@ func (e *editor) explain(err error, assignments []values.Assignment) error {
 			if _, isCustom := values.Lookup(a.Custom.Values, above); isCustom {
 				doc = a.Custom
 				place.Name = e.file
-				next += ", or add --unset " + phrase.ShellQuote(above.String())
+				next += ", or add --unset " + finding.ShellQuote(above.String())
 			}
 			place.Line, place.Column = doc.Position(above)
 			place.Message = fmt.Sprintf("cannot set %s, because %s is %s and not %s; %s", path, above, phrase.Type(value), needed, next)

@@ -7,6 +7,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -30,14 +31,14 @@ func (r *Request) Add(edits ...ItemEdit) {
 // For Set, a path that has an index and no selector needs --follow too, if the list has an override that does not follow.
 func (e ItemEdit) Flag() string {
 	name := itempath.String(e.Path)
-	withValue := phrase.ShellQuote(name + "=" + phrase.EscapeInvisible(phrase.JSON(e.Value)))
+	withValue := finding.ShellQuote(name + "=" + phrase.EscapeInvisible(phrase.JSON(e.Value)))
 	switch e.Operation {
 	case Append:
 		return "--append-json " + withValue
 	case Remove:
 		return "--remove-json " + withValue
 	case Delete:
-		return "--remove " + phrase.ShellQuote(name)
+		return "--remove " + finding.ShellQuote(name)
 	case Replace:
 		return ""
 	}
@@ -58,7 +59,7 @@ func SetFlag(name string, value any) string {
 	isPlain := plainValue.MatchString(plain) && !argocd.PrintsOtherwise(plain)
 	readsTheSame := err == nil && values.Equal(read.Values["key"], value)
 	if isPlain && readsTheSame {
-		return "--set " + phrase.ShellQuote(name+"="+plain)
+		return "--set " + finding.ShellQuote(name+"="+plain)
 	}
-	return "--set-json " + phrase.ShellQuote(name+"="+phrase.EscapeInvisible(encoded))
+	return "--set-json " + finding.ShellQuote(name+"="+phrase.EscapeInvisible(encoded))
 }

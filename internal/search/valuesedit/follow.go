@@ -8,7 +8,6 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -80,7 +79,7 @@ func (e *editor) errMergeByHand(a overridestate.App, key values.Path, conflicts 
 	needsPerson := func(c treediff.Conflict) bool { return !c.Cause.Decidable() }
 	first := conflicts[slices.IndexFunc(conflicts, needsPerson)]
 	description := overridestate.DescribeConflict(key, first, e.detector.MaskPath)
-	return fmt.Errorf(format, description, a.ID, phrase.ShellQuote(e.name(key)))
+	return fmt.Errorf(format, description, a.ID, finding.ShellQuote(e.name(key)))
 }
 
 func errWithoutHistory(key values.Path, cause error) error {
@@ -89,7 +88,7 @@ func errWithoutHistory(key values.Path, cause error) error {
 
 func (e *editor) errUnanswered(key values.Path, c treediff.Conflict) error {
 	const format = "the override has a conflict: %s; resolve it first with --follow %s, or with --keep"
-	return fmt.Errorf(format, overridestate.DescribeConflict(key, c, e.detector.MaskPath), phrase.ShellQuote(e.name(key)))
+	return fmt.Errorf(format, overridestate.DescribeConflict(key, c, e.detector.MaskPath), finding.ShellQuote(e.name(key)))
 }
 
 // chartDefault returns the chart's default for a key. It returns treediff.Absent if the platform sets the key, or if the default
@@ -254,7 +253,7 @@ func (e *editor) afterSet(oldText []byte, keys []values.Path, assignments []valu
 func (e *editor) noteNewOverride(key values.Path, assignments []values.Assignment) {
 	if overridestate.IsMergeable(values.At(e.managed.Values, key)) {
 		e.note(finding.Info, RuleCopied, key, "the override replaces the whole value, so the platform's later changes of it do not arrive",
-			"add --follow "+phrase.ShellQuote(e.name(key))+", or change a list with --append, --remove or a path by identity")
+			"add --follow "+finding.ShellQuote(e.name(key))+", or change a list with --append, --remove or a path by identity")
 		return
 	}
 	setsItem := slices.ContainsFunc(assignments, mayHaveIndex)

@@ -8,6 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -148,7 +149,7 @@ func (e ItemEdit) newValue(old any) (any, error) {
 // command returns the command line "kubectl apl NAME APP --path KEY", for the advice in an error. name is "values" or
 // "edit".
 func (e ItemEdit) command(name string, key values.Path) string {
-	return phrase.Join(" ", "kubectl apl", name, e.appName, "--path", phrase.ShellQuote(itempath.String(itempath.Of(key))))
+	return phrase.Join(" ", "kubectl apl", name, e.appName, "--path", finding.ShellQuote(itempath.String(itempath.Of(key))))
 }
 
 // isRepeatedRemoval reports whether the edit removes something that was removed before: the managed values have it, but the
@@ -226,7 +227,7 @@ func (e ItemEdit) requireUniqueLastItem(items []any) error {
 	// treediff.Steps falls back to the index for an item whose identity is not unique.
 	if treediff.Steps(items)[last].IsIndex {
 		name := itempath.String(slices.Concat(e.Path, treediff.Path{identity}))
-		return fmt.Errorf("%s exists already; change it with --set %s", name, phrase.ShellQuote(name+".FIELD=VALUE"))
+		return fmt.Errorf("%s exists already; change it with --set %s", name, finding.ShellQuote(name+".FIELD=VALUE"))
 	}
 	return nil
 }
@@ -242,7 +243,7 @@ func (e ItemEdit) removeFrom(items []any) ([]any, error) {
 		const format = "the value stands %d times in the command line %s; name one by its index, as in --remove %s"
 		firstIndex := slices.IndexFunc(items, e.equals)
 		firstPath := slices.Concat(e.Path, treediff.Path{{Index: firstIndex, IsIndex: true}})
-		return nil, fmt.Errorf(format, removed, itempath.String(e.Path), phrase.ShellQuote(itempath.String(firstPath)))
+		return nil, fmt.Errorf(format, removed, itempath.String(e.Path), finding.ShellQuote(itempath.String(firstPath)))
 	}
 	return remaining, nil
 }

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
@@ -101,7 +100,7 @@ func (e *editor) moveEdits(ctx context.Context, before overridestate.App, from, 
 	value, fits := before.Replay(ctx, from, managed)
 	if platformHasOldKeyOnly || !fits {
 		e.note(finding.Warning, RuleCopied, to, "the override stops following, because its edits do not fit the managed value of the new key",
-			"once the platform sets that key, check the override and use --follow "+phrase.ShellQuote(e.name(to)))
+			"once the platform sets that key, check the override and use --follow "+finding.ShellQuote(e.name(to)))
 		return nil
 	}
 	e.Choices = e.Choices.WithMirrorsOf(from, to)

@@ -8,6 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -114,7 +115,7 @@ func (e *editor) requireCurrent(ctx context.Context, a overridestate.App, key va
 	}
 	if len(conflicts) > 0 || !values.Equal(current, override) {
 		const format = "the override of %s hides a change of the platform; first run kubectl apl values %s --follow %s --write, or --keep"
-		return fmt.Errorf(format, key, a.ID, phrase.ShellQuote(key.String()))
+		return fmt.Errorf(format, key, a.ID, finding.ShellQuote(key.String()))
 	}
 	return nil
 }

@@ -28,6 +28,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 const (
@@ -109,8 +110,8 @@ func (u *unattended) installWithOldFields(release *unstructured.Unstructured) {
 	if field(release, "spec", "destination", "namespace") == "shop" {
 		helm4, err := exec.LookPath("helm")
 		u.check(err)
-		u.check(contains(u.run(phrase.ShellQuote(helm4)+" version"), `"v4.`))
-		helm = phrase.ShellQuote(helm4)
+		u.check(contains(u.run(finding.ShellQuote(helm4)+" version"), `"v4.`))
+		helm = finding.ShellQuote(helm4)
 	}
 	u.helmInstall(release, helm+" install --set replicas=3,podAnnotations.scrape=old")
 }

@@ -25,6 +25,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -110,7 +111,7 @@ func (u *unattended) runWithKubectl(commands string) string {
 	if os.Getenv("KUBECTL") == "" {
 		u.t.Fatal("KUBECTL is not set; run make test-e2e")
 	}
-	return u.run("cd values; kubectl() { " + phrase.ShellQuote(os.Getenv("KUBECTL")) + ` "$@"; }` + "\n" + commands)
+	return u.run("cd values; kubectl() { " + finding.ShellQuote(os.Getenv("KUBECTL")) + ` "$@"; }` + "\n" + commands)
 }
 
 // makeLostRepo leaves in values/ the repo of a moved platform: two apps with overrides, and our chart as the manual installs it.

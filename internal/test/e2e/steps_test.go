@@ -16,8 +16,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // printedCommand matches a command that stands on a line of its own in a report.
@@ -136,7 +136,7 @@ func printedSteps(report string) (steps, retry []string) {
 
 // withKubectl returns a script whose commands run the kubectl that the Makefile has built.
 func withKubectl(commands ...string) string {
-	return "kubectl() { " + phrase.ShellQuote(os.Getenv("KUBECTL")) + ` "$@"; }` + "\n" + strings.Join(commands, "\n")
+	return "kubectl() { " + finding.ShellQuote(os.Getenv("KUBECTL")) + ` "$@"; }` + "\n" + strings.Join(commands, "\n")
 }
 
 // isReplaced checks that an app's StatefulSets have a size, and have taken over the pods and claims that were there before.

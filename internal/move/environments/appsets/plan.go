@@ -205,7 +205,7 @@ func (p *Plan) checkChanges(live, next *argocd.Application) {
 	}
 	if syncrules.PolicyOf(next).Prunes && !syncrules.PolicyOf(live).Prunes {
 		p.add(rulePrunes, finding.Warning, live.Name(), p.New+" turns pruning on, so the next sync deletes what the app no longer renders",
-			"see what that is with argocd app diff "+phrase.ShellQuote(live.Name()))
+			"see what that is with argocd app diff "+finding.ShellQuote(live.Name()))
 	}
 	before, after := kubefields.NestedMap(argocd.NormalizeSpec(live.Object()), "spec"), kubefields.NestedMap(argocd.NormalizeSpec(next.Object()), "spec")
 	changed := slices.DeleteFunc(values.Keys(before, after), func(key string) bool { return values.Equal(before[key], after[key]) })
