@@ -2,7 +2,6 @@ package plugin
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
@@ -12,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // This file adds the add-ons to the apps of a values repo. They are the Applications that administrators keep there.
@@ -101,7 +101,7 @@ func (o *repoOptions) refuseFlagsForAddOns(repo appedit.Repo, apps []string) err
 }
 
 // refuseAddOns returns an error if some names mean only add-ons. instead says what does the job of the command for those.
-func (o *repoOptions) refuseAddOns(ctx context.Context, tree *repotree.Tree, names []string, instead string) error {
+func (o *repoOptions) refuseAddOns(ctx context.Context, tree *repotree.Tree, names []string, instead finding.Advice) error {
 	listed, _ := o.withoutWarnings().listApps(ctx, tree, names, "") // The caller reports an unknown name.
 	if len(listed.addOns) > 0 && len(listed.ids) == 0 {
 		return errForAddOn(o.cmd.Name(), listed.addOns[0].App, instead)
@@ -109,6 +109,6 @@ func (o *repoOptions) refuseAddOns(ctx context.Context, tree *repotree.Tree, nam
 	return nil
 }
 
-func errForAddOn(feature, addOn, instead string) error {
-	return fmt.Errorf("%s is for the platform's own apps, and %s is an add-on; %s", feature, addOn, instead)
+func errForAddOn(feature, addOn string, instead finding.Advice) error {
+	return finding.Errorf("%s is for the platform's own apps, and %s is an add-on; %s", feature, addOn, instead)
 }

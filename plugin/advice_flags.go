@@ -25,9 +25,7 @@ const (
 // advisor adds the flags of a run to its advice. It holds each flag as --name or --name=value, quoted for a shell.
 type advisor struct {
 	root *cobra.Command
-	// typed holds the arguments of the run.
-	typed []string
-	repo  repoFlags
+	repo repoFlags
 
 	environments, charts, cluster []string
 	// identity holds the flags that say who the user is. Advice for another person does not get them.
@@ -39,7 +37,7 @@ type advisor struct {
 // advisor collects the flags that the user typed, so that suggested commands can repeat them. Settings from .apl.yaml
 // are left out, because the next command reads that file too.
 func (c *command) advisor() advisor {
-	a := advisor{root: c.cmd.Root(), repo: c.repo, typed: c.env.Args}
+	a := advisor{root: c.cmd.Root(), repo: c.repo}
 	a.environments = typedFlags(c.cmd.Flags(), "apps", "tenants", "defaults")
 	a.charts = typedChartFlags(c.cmd)
 	a.roots = c.rootFlags()
@@ -48,30 +46,14 @@ func (c *command) advisor() advisor {
 	return a
 }
 
-// typedCommand returns the command line of this run, quoted for a shell and for findSuggestions. It reports false if the line has
-// credentials or a line break, or if a flag cannot be appended to it.
-func (c *command) typedCommand() (line string, canShow bool) {
-	typed := c.advisor().typed
-	subcommands := strings.Fields(strings.TrimPrefix(c.cmd.CommandPath(), c.cmd.Root().CommandPath()))
-	words := []string{"kubectl", "apl"}
-	for i, argument := range typed {
-		word := finding.ShellQuote(argument)
-		isSubcommand := i < len(subcommands) && argument == subcommands[i]
-		isFlagValue := i > 0 && takesValue(c.cmd, typed[i-1])
-		switch {
-		case isSubcommand, isFlagValue:
-		case word == "-f": // withTarget knows a flag only by its long name, and would add it again.
-			word = "--filename"
-		case !plainArgument.MatchString(word): // It would be read as prose.
-			word = "'" + word + "'"
-		}
-		words = append(words, word)
-	}
-	line = strings.Join(words, " ")
+// typedCommand returns the command line of this run. It reports false if the line has credentials or a line break, or if a
+// flag cannot be appended to it.
+func (c *command) typedCommand() (command finding.Advice, canShow bool) {
+	command = finding.Command("kubectl apl", c.env.Args...)
+	line := command.String()
 	hasCredentials := urlmask.Text(line) != line || c.cmd.Flags().Changed("token") || c.cmd.Flags().Changed("password")
-	startsWithSubcommands := len(typed) >= len(subcommands) && slices.Equal(typed[:len(subcommands)], subcommands)
-	isAwkward := phrase.Printable(line) != line || slices.Contains(typed, "--")
-	return line, startsWithSubcommands && !hasCredentials && !isAwkward
+	isAwkward := phrase.Printable(line) != line || slices.Contains(c.env.Args, "--")
+	return command, !hasCredentials && !isAwkward
 }
 
 // typedFlags returns the named flags that the user has typed.
@@ -132,45 +114,55 @@ func readsPlatformCharts(cmd *cobra.Command) bool {
 	return flag != nil && marked(flag, fromInputs)
 }
 
-// missingFlags returns the flags of this run that the suggested command s accepts but does not set yet.
-func (a advisor) missingFlags(s suggestion) []string {
-	var wanted []string
-	switch {
-	case s.isGit, s.isMention, s.sets("--help"):
+// missingFlags returns the flags of this run that the command of a step accepts, but does not set yet.
+func (a advisor) missingFlags(s finding.Step) []string {
+	connection := slices.Concat(a.cluster, a.identity)
+	if s.ForOthers {
+		connection = slices.Clone(a.cluster)
+	}
+	wanted := connection
+	if len(s.Command) < 2 || s.Command[0] != "kubectl" || sets(s, "--help") {
 		return nil
-	case s.cmd == nil: // a command of kubectl itself
-		wanted = a.connectionFlags(s)
-	default:
-		wanted = a.pluginFlags(s)
 	}
-	return slices.DeleteFunc(wanted, s.sets)
+	if s.Command[1] == "apl" {
+		cmd, _, _ := a.root.Find(s.Command[2:]) // An unknown command gives the root, which takes none of these flags.
+		wanted = a.pluginFlags(cmd, s)
+		if cmd.Annotations[usesCluster] != "" {
+			wanted = append(wanted, connection...)
+		}
+	}
+	return slices.DeleteFunc(wanted, func(flag string) bool { return sets(s, flag) })
 }
 
-// connectionFlags returns the flags of this run with which a suggested command reaches the same cluster.
-func (a advisor) connectionFlags(s suggestion) []string {
-	if s.isForOthers {
-		return slices.Clone(a.cluster)
-	}
-	return slices.Concat(a.cluster, a.identity)
-}
-
-// pluginFlags returns the flags to pass on from this run to a suggested "kubectl apl" command.
-func (a advisor) pluginFlags(s suggestion) (wanted []string) {
-	if a.repo.dir != "" && !s.setsMarked(excludesRepo) {
+// pluginFlags returns the flags of this run with which a suggested "kubectl apl" command finds the same files.
+func (a advisor) pluginFlags(cmd *cobra.Command, s finding.Step) (wanted []string) {
+	if a.repo.dir != "" && !setsMarked(cmd, s, excludesRepo) {
 		wanted = append(wanted, "--repo="+finding.ShellQuote(a.repo.dir))
 	}
 	wanted = slices.Concat(wanted, a.environments, a.roots)
-	if readsPlatformCharts(s.cmd) && !s.setsMarked(excludesCharts) {
+	if readsPlatformCharts(cmd) && !setsMarked(cmd, s, excludesCharts) {
 		// A command that fetches needs only to fill the same cache.
-		isNeeded := func(word string) bool { return !s.sets("--fetch") || flagName(word) == "charts-cache" }
+		isNeeded := func(word string) bool { return !sets(s, "--fetch") || flagName(word) == "charts-cache" }
 		wanted = append(wanted, group.Where(a.charts, isNeeded)...)
 	}
-	isUnknown := func(word string) bool { return s.cmd.Flags().Lookup(flagName(word)) == nil }
-	wanted = slices.DeleteFunc(wanted, isUnknown)
-	if s.cmd.Annotations[usesCluster] != "" {
-		wanted = append(wanted, a.connectionFlags(s)...)
-	}
-	return wanted
+	return slices.DeleteFunc(wanted, func(word string) bool { return cmd.Flags().Lookup(flagName(word)) == nil })
+}
+
+// sets reports whether the command of a step sets a flag to any value. The flag is given as --name or --name=value.
+func sets(s finding.Step, flag string) bool {
+	return slices.ContainsFunc(s.Command, func(word string) bool {
+		return strings.HasPrefix(word, "--") && flagName(word) == flagName(flag)
+	})
+}
+
+// setsMarked reports whether the command of a step sets any flag that has an annotation.
+func setsMarked(cmd *cobra.Command, s finding.Step, annotation string) (found bool) {
+	cmd.Flags().VisitAll(func(flag *pflag.Flag) {
+		if marked(flag, annotation) && sets(s, "--"+flag.Name) {
+			found = true
+		}
+	})
+	return found
 }
 
 // flagName returns "name" for --name and --name=value.

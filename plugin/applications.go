@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // maxOtherKinds limits the warnings, for each input, about objects that are not Applications.
@@ -52,7 +53,7 @@ func (c *command) readApplicationsWith(ctx context.Context, filenames []string, 
 	case len(apps) == 0 && others > 0:
 		err = errors.New("the input of -f holds objects, and none is an Application (argoproj.io/v1alpha1)")
 	case len(apps) == 0:
-		err = errors.New("the input of -f holds no Application; use kubectl get applications.argoproj.io -A -o yaml")
+		err = finding.Errorf("the input of -f holds no Application; use %s", finding.Command("kubectl get applications.argoproj.io -A -o yaml"))
 	default:
 		c.warnDuplicates(apps)
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // argoFlags are the flags for an Argo CD repository that is no values repo.
@@ -65,13 +66,16 @@ func (o *repoOptions) addArgoEditFlags(f flags) {
 
 // platformFlag returns the first flag that is set and that only App Platform's own apps take, with what to do for another app.
 // It returns "" if there is none.
-func (o *repoOptions) platformFlag() (name, instead string) {
+func (o *repoOptions) platformFlag() (name string, instead finding.Advice) {
 	if o.skipCharts {
 		return "--skip-charts", "leave it out"
 	}
-	for _, flag := range []struct{ name, instead string }{
+	for _, flag := range []struct {
+		name    string
+		instead finding.Advice
+	}{
 		{"root-app", "leave it out"},
-		{"blame", "kubectl apl why names the last commit of a field, and git blame that of each line"},
+		{"blame", finding.Command("kubectl apl why") + " names the last commit of a field, and git blame that of each line"},
 		{"origin", "each value is listed with its file"}, {"rename", "use --set and --unset"},
 		{"follow", "no file follows another here"}, {"keep", "no file follows another here"},
 	} {

@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/publish"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
@@ -65,7 +66,7 @@ func (o *artifactsOptions) validate(releases []string) error {
 		switch {
 		case err != nil, o.has("helmfile"):
 		case !o.has("releases"):
-			err = errors.New("missing -f, --releases or --helmfile; see kubectl apl artifacts --help")
+			err = finding.Errorf("missing -f, --releases or --helmfile; see %s", finding.Command("kubectl apl artifacts --help"))
 		case !o.has("rendered") && (!o.has("charts") || !o.has("managed")):
 			err = errors.New("--releases needs --rendered, or --charts and --managed")
 		}

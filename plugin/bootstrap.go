@@ -69,7 +69,7 @@ func (o *bootstrapOptions) run(ctx context.Context, _ []string) error {
 	case err == nil && plan.Pending() == 0:
 		result = nothingToDo()
 	}
-	result.next = cmp.Or(result.next, statusCommand)
+	result.next = cmp.Or(result.next, statusCommand())
 	o.findingsToStderr(plan.Findings)
 	printObjects := func(w io.Writer) error { return printer.Bootstrap(w, o.format, printer.Style{}, plan) }
 	objects := customData{plan, printObjects}

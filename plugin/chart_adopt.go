@@ -96,7 +96,7 @@ func (o *chartOptions) adopt(ctx context.Context, args []string, given adoptFlag
 			begun, err = true, plan.Apply(ctx, given.timeout, func(text string) { o.logStep(text) })
 		}
 		if did = o.clusterOutcome(ctx, err, begun, "Adopted. Each Application has kept its uid."); begun && err == nil {
-			did.undo = "with the old ApplicationSet's manifest: kubectl apl chart adopt " + plan.New + " OLD.yaml"
+			did.undo = "with the old ApplicationSet's manifest: " + finding.Command("kubectl apl chart adopt", plan.New, "OLD.yaml")
 		}
 		if o.dry() {
 			d := o.decide(plan.Findings)

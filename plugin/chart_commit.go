@@ -14,7 +14,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/environments"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
@@ -78,19 +77,18 @@ func (o *chartOptions) commitPlan(ctx context.Context, plan *environments.Plan, 
 		}
 		in := repoFlags{dir: part.dir}
 		push, _ := o.pushByHand(part.dir) // The command is one that git does not refuse.
-		undo := fmt.Sprintf("revert %.10s", id)
+		undo := in.git("revert", fmt.Sprintf("%.10s", id))
 		if o.branch != "" {
-			branch := finding.ShellQuote(o.branch)
-			push = in.git("push origin " + branch)
-			undo = "branch -D " + branch
+			push = in.git("push", "origin", o.branch)
+			undo = in.git("branch", "-D", o.branch)
 		}
 		// Changes to Flight environments, which live in the tenants repo, need a pull request.
 		if o.branch == "" && strings.Contains(part.changes[0].Path, "xr-requests/") {
-			push = in.git(fmt.Sprintf("push origin HEAD:refs/heads/chart-%.10s", id))
+			push = in.git("push", "origin", fmt.Sprintf("HEAD:refs/heads/chart-%.10s", id))
 			review = " Open a pull request for the tenants repo."
 		}
 		r.Next = append(r.Next, push)
-		r.Undo = slices.Insert(r.Undo, 0, in.git(undo))
+		r.Undo = slices.Insert(r.Undo, 0, undo)
 		plan.Commits = append(plan.Commits, environments.Commit{Repo: part.dir, ID: id, Branch: o.branch})
 		made = append(made, phrase.Join(" on branch ", fmt.Sprintf("%.10s in %s", id, part.dir), o.branch))
 	}

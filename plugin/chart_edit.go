@@ -16,6 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/move/environments"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
@@ -62,7 +63,7 @@ func (o *chartOptions) edit(ctx context.Context, check bool, makePlan chartPlann
 		result = o.commitPlan(ctx, plan, r)
 	}
 	if o.cmd.Name() == "set" && len(plan.Commits) > 0 { // chart set does not check that the revision exists
-		r.Next = slices.Insert(r.Next, 0, "check the chart: kubectl apl validate --fetch")
+		r.Next = slices.Insert(r.Next, 0, "check the chart: "+finding.Command("kubectl apl validate --fetch"))
 	}
 	// The Markdown becomes the text of a pull request, so the outcome and the advice go to stderr instead.
 	if o.format == printer.Markdown && result.err == nil && !plan.Refused() {

@@ -38,7 +38,7 @@ type command struct {
 	// yes is true if the user has agreed in advance to what the command would ask.
 	yes bool
 	// retry is the command that goes on after a failed push or wait, if that is not the same command.
-	retry string
+	retry finding.Advice
 	// argoRoot is the top of the work tree once a command has found that it runs outside a values repo, and otherwise "".
 	argoRoot string
 
@@ -125,22 +125,22 @@ func (c *command) view() view.View {
 }
 
 func (c *command) warn(format string, args ...any) {
-	c.printMessage("warning: " + escaped(fmt.Sprintf(format, args...)))
+	c.printMessage("warning: " + finding.Advicef(format, args...).Map(escaped))
 }
 
 // note prints something that is normal, but may explain a result.
 func (c *command) note(format string, args ...any) {
-	c.printMessage("note: " + escaped(fmt.Sprintf(format, args...)))
+	c.printMessage("note: " + finding.Advicef(format, args...).Map(escaped))
 }
 
 // logStep prints a change to the cluster immediately, so that the log of a killed run shows its progress.
 func (c *command) logStep(parts ...string) {
-	c.printMessage(finding.Visible(strings.Join(parts, ": ")))
+	c.printMessage(finding.Prose(finding.Visible(strings.Join(parts, ": "))))
 }
 
-func (c *command) printMessage(text string) {
+func (c *command) printMessage(message finding.Advice) {
 	c.printing.Lock()
 	defer c.printing.Unlock()
-	text = c.advisor().completeMessage(text)
+	text := c.advisor().completeMessage(message)
 	fmt.Fprint(c.streams.ErrOut, fitMessage(c.streams.ErrOut, text))
 }

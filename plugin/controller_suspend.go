@@ -29,7 +29,7 @@ func newCmdControllerSuspend(streams Streams, env Env, connection *connection) *
 		r := &report.Report{Verdict: "No apl-controller is installed."}
 		if result.Namespace != "" {
 			r.Verdict = "Suspended apl-controller in namespace " + result.Namespace + "."
-			r.Undo = []string{"kubectl apl controller resume"}
+			r.Undo = []finding.Advice{finding.Command("kubectl apl controller resume")}
 		}
 		r.Outcome = "No app is paused."
 		if result.Released > 0 {
@@ -61,7 +61,7 @@ func newCmdControllerResume(streams Streams, env Env, connection *connection) *c
 			return err
 		}
 		verdict := "Resumed apl-controller in namespace " + namespace + "."
-		return c.print(&report.Report{Verdict: verdict, Next: []string{statusCommand}}, true)
+		return c.print(&report.Report{Verdict: verdict, Next: []finding.Advice{statusCommand()}}, true)
 	}
 	c.define(run, &cobra.Command{
 		Use:   "resume",

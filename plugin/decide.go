@@ -6,7 +6,6 @@ import (
 	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -114,13 +113,13 @@ func (c *command) stopped(d decision.Decision) outcome {
 		ending = outcome{text: "Nothing was written, because there is no terminal to ask.", next: runWithYes}
 	}
 	if !c.humanReadable() { // Nobody sees the report, which has the cause and the next step.
-		c.printMessage(phrase.Join("; ", "refused: "+escaped(view.Cause(cause)), ending.next))
+		c.printMessage(finding.JoinAdvice("; ", finding.Prose("refused: "+escaped(view.Cause(cause))), ending.next))
 	}
 	return ending
 }
 
 // stepFor returns the next step for the cause of a refusal. For a missing chart, it names the flag that has kept it from being loaded.
-func (c *command) stepFor(cause finding.Finding) string {
+func (c *command) stepFor(cause finding.Finding) finding.Advice {
 	switch {
 	case cause.Rule != decision.RuleUnchecked || cause.Next == "":
 		return cause.Next

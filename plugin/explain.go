@@ -3,7 +3,6 @@ package plugin
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -68,7 +67,7 @@ func (c *command) commandReport(name string) *report.Report {
 	if err != nil || len(rest) > 0 || !cmd.HasParent() {
 		return nil
 	}
-	return &report.Report{Verdict: name + " is a command: " + cmd.Short + ".", Next: []string{cmd.CommandPath() + " --help"}}
+	return &report.Report{Verdict: name + " is a command: " + cmd.Short + ".", Next: []finding.Advice{finding.Prose(cmd.CommandPath() + " --help")}}
 }
 
 func (c *command) explain(_ context.Context, args []string) error {
@@ -84,7 +83,7 @@ func (c *command) explain(_ context.Context, args []string) error {
 		termName := func(term rules.Term) string { return term.Name }
 		r.Add(report.Group{Title: "Terms", Lines: []string{strings.Join(report.Distinct(rules.Terms(), termName), ", ")}})
 		r.Add(report.Group{Title: "States of an override", Lines: []string{strings.Join(report.Distinct(rules.States(), termName), ", ")}})
-		return c.finish(r, nil, false, outcome{next: "kubectl apl explain RULE"})
+		return c.finish(r, nil, false, outcome{next: finding.Command("kubectl apl explain RULE")})
 	}
 	id := strings.ToLower(strings.Trim(strings.Join(args, " "), "[]"))
 	rule, ok := rules.Lookup(id)
@@ -95,8 +94,8 @@ func (c *command) explain(_ context.Context, args []string) error {
 		return c.finish(r, nil, false, outcome{})
 	}
 	if !ok {
-		next := cmp.Or(phrase.Suggest(id, append(ruleIDs(), termNames()...)), "; kubectl apl explain lists them")
-		return fmt.Errorf("unknown rule %q%s", id, next)
+		next := cmp.Or(finding.Prose(phrase.Suggest(id, append(ruleIDs(), termNames()...))), "; "+finding.Command("kubectl apl explain")+" lists them")
+		return finding.Errorf("unknown rule %q%s", id, next)
 	}
 	return c.finish(&report.Report{Verdict: rule.ID + ": " + rule.Meaning, Groups: []report.Group{
 		{Title: "CAUSE", Lines: strings.Split(rule.Cause, "\n\n")},

@@ -9,12 +9,13 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // printSources lists the apps of an Argo CD repository that is no values repo. The template can be nil.
 func (o *getOptions) printSources(ctx context.Context, names []string, template printers.ResourcePrinter) error {
 	if o.overrides {
-		return errForPlatform("--overrides", "kubectl apl values APP lists each value with its file")
+		return errForPlatform("--overrides", finding.Command("kubectl apl values APP")+" lists each value with its file")
 	}
 	list, err := o.readSources(ctx, names)
 	if err != nil {

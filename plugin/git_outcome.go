@@ -41,7 +41,7 @@ func (c *command) commitOutcome(w move.Written) outcome {
 		return refused()
 	case move.Held:
 		next := "fix what is blocked, exclude it in " + layout.ConfigFile + ", or add --keep-going"
-		return outcome{text: "Nothing was written.", next: next}
+		return outcome{text: "Nothing was written.", next: finding.Prose(next)}
 	case move.Failed:
 		return outcome{partial: w.Commit != ""}
 	case move.Unchanged:
@@ -60,7 +60,7 @@ func (c *command) commitOutcome(w move.Written) outcome {
 	}
 	text := fmt.Sprintf("Committed %s as %.10s.", count, w.Commit)
 	// Name the commit by ID and not as HEAD: the user may commit .apl.yaml on top of it.
-	undo := "before the push, undo the commit: " + c.repo.git(fmt.Sprintf("revert %.10s", w.Commit))
+	undo := "before the push, undo the commit: " + c.repo.git("revert", fmt.Sprintf("%.10s", w.Commit))
 	out := outcome{text: text, undo: undo, partial: true}
 	if !c.push { // The error of a failed push says how to go on.
 		out.next = c.pushCommand()
@@ -89,14 +89,14 @@ func (c *command) withPushAndWait(out outcome, w move.Written, err error) outcom
 		out.err = withRetry(err, c.retry)
 	}
 	if errors.As(err, &move.WaitError{}) {
-		next := "run the same command again to keep waiting, or " + statusCommand
+		next := "run the same command again to keep waiting, or " + statusCommand()
 		if c.retry != "" {
 			next = "keep waiting with " + c.retry
 		}
 		if errors.Is(err, synced.ErrStuck) {
-			next = "see what to do with " + statusCommand
+			next = "see what to do with " + statusCommand()
 		}
-		out.err = fmt.Errorf("%w; commit %.10s is pushed, so %s", err, w.Pushed.Commit, next)
+		out.err = finding.Errorf("%w; commit %.10s is pushed, so %s", err, w.Pushed.Commit, next)
 		if move.NamesKeptFields(err) { // It ends with its own step.
 			out.err = fmt.Errorf("commit %.10s is pushed, but %w", w.Pushed.Commit, err)
 		}
@@ -106,11 +106,11 @@ func (c *command) withPushAndWait(out outcome, w move.Written, err error) outcom
 }
 
 // withRetry names the command that repeats a push, after the steps that the push's error asks for.
-func withRetry(err error, command string) error {
+func withRetry(err error, command finding.Advice) error {
 	if strings.HasSuffix(err.Error(), " and retry") {
-		return fmt.Errorf("%w with %s", err, command)
+		return finding.Errorf("%w with %s", err, command)
 	}
-	return fmt.Errorf("%w; then retry with %s", err, command)
+	return finding.Errorf("%w; then retry with %s", err, command)
 }
 
 // withPush adds a sentence about the push to the given outcome. The pushed argument is nil if nothing was pushed.

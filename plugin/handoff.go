@@ -83,7 +83,7 @@ func (o *handoffOptions) run(ctx context.Context, args []string) error {
 		return fmt.Errorf("%w; nothing was written", err)
 	}
 	if plan.Action == handoff.Patch && !o.dry() { // log the undo command before anything changes
-		o.logStep("patching "+plan.Object.Name+"; to undo", plan.Inverse.Command)
+		o.printMessage(finding.Advicef("patching %s; to undo: %s", plan.Object.Name, plan.Inverse.Command).Map(finding.Visible))
 	}
 	err = plan.Carry(ctx, o.dryRun) // applies the patch
 	const mayHaveWritten = true
@@ -94,7 +94,7 @@ func (o *handoffOptions) run(ctx context.Context, args []string) error {
 	case err == nil && plan.Action == handoff.Done:
 		result = nothingToDo()
 	}
-	result.next = cmp.Or(result.next, statusCommand)
+	result.next = cmp.Or(result.next, statusCommand())
 	return o.finish(o.view().Handoff(plan), plan, errors.Is(err, handoff.ErrRefused), result)
 }
 
@@ -110,7 +110,7 @@ func (o *handoffOptions) saveUndo(plan *handoff.Plan) error {
 		return errors.New("no folder to save the undo patch in; set XDG_STATE_HOME or HOME")
 	}
 	if o.dry() {
-		plan.Kept(folder, "") // Without a saved file, the plan gets no undo command.
+		plan.Inverse.File = folder // Without a saved file, the plan gets no undo command.
 		return nil
 	}
 	name := backup.Name("handoff-"+plan.Object.Name, o.env.Now(), data)
@@ -125,6 +125,6 @@ func (o *handoffOptions) saveUndo(plan *handoff.Plan) error {
 	if err := backup.Create(file, data); err != nil {
 		return fmt.Errorf("save the undo patch: %w", err)
 	}
-	plan.Kept(file, finding.ShellQuote(file)) // The undo command of the plan now reads this file.
+	plan.Kept(file) // The undo command of the plan now reads this file.
 	return nil
 }

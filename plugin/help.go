@@ -14,6 +14,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // rare is the annotation of a flag that is hidden from --help. kubectl apl options COMMAND still lists it.
@@ -153,13 +154,13 @@ func setUpHelp(root *cobra.Command) {
 		if cmd.HasParent() && cmd.HasSubCommands() && cmd.Flags().NArg() > 0 { // the subcommand is mistyped, not the flag
 			return onlySubcommands(cmd, cmd.Flags().Args())
 		}
-		next := ""
+		next := finding.Prose("")
 		if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok && unknown.GetSpecifiedShortnames() == "" {
 			var known []string
 			cmd.Flags().VisitAll(func(f *pflag.Flag) { known = append(known, "--"+f.Name) })
-			next = cmp.Or(flagElsewhere(cmd, unknown.GetSpecifiedName()), phrase.Suggest("--"+unknown.GetSpecifiedName(), known))
+			next = cmp.Or(flagElsewhere(cmd, unknown.GetSpecifiedName()), finding.Prose(phrase.Suggest("--"+unknown.GetSpecifiedName(), known)))
 		}
-		return fmt.Errorf("%w%s", err, cmp.Or(next, "; see "+cmd.CommandPath()+" --help"))
+		return finding.Errorf("%w%s", err, cmp.Or(next, "; see "+finding.Command(cmd.CommandPath(), "--help")))
 	})
 }
 

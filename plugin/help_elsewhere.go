@@ -4,15 +4,19 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 
 	"github.com/spf13/cobra"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // This file points from what people try first to the command that does the job.
 
 // changeChartVersion says how an ordinary repository gets another version of a chart.
-const changeChartVersion = "no command changes a chart's version here, so edit targetRevision or Chart.yaml, and see the effect with kubectl apl diff --base HEAD"
+func changeChartVersion() finding.Advice {
+	return "no command changes a chart's version here, so edit targetRevision or Chart.yaml, and see the effect with " +
+		finding.Command("kubectl apl diff --base HEAD")
+}
 
 // insteadOfCommand returns the error for a command line that starts with a command that people expect, and that does not exist.
 // For any other, it returns nil.
@@ -22,31 +26,35 @@ func insteadOfCommand(ctx context.Context, args []string) error {
 	}
 	switch args[0] {
 	case "promote":
-		return errors.New("there is no command promote; copy the images of one app to another with kubectl apl set image --from SOURCE --app TARGET")
+		return finding.Errorf("there is no command promote; copy the images of one app to another with %s",
+			finding.Command("kubectl apl set image --from SOURCE --app TARGET"))
 	case "upgrade":
 		here := command{cmd: &cobra.Command{Annotations: map[string]string{worksAnywhere: "true"}}}
 		if here.findArgoRepo(ctx) != "" {
-			return errors.New(changeChartVersion)
+			return finding.Errorf("%s", changeChartVersion())
 		}
-		return errors.New("there is no command upgrade; use kubectl apl reconcile after an upgrade of App Platform, or kubectl apl chart upgrade for environments")
+		return finding.Errorf("there is no command upgrade; use %s after an upgrade of App Platform, or %s for environments",
+			finding.Command("kubectl apl reconcile"), finding.Command("kubectl apl chart upgrade"))
 	}
 	return nil
 }
 
 // flagElsewhere returns the end of the error for a flag that another command has, or "".
-func flagElsewhere(cmd *cobra.Command, flag string) string {
+func flagElsewhere(cmd *cobra.Command, flag string) finding.Advice {
 	if cmd.Name() != "values" || flag != "overrides" {
 		return ""
 	}
-	return "; kubectl apl values APP lists each value with its file, and in a values repo, kubectl apl get --overrides lists only your own"
+	return "; " + finding.Command("kubectl apl values APP") + " lists each value with its file, and in a values repo, " +
+		finding.Command("kubectl apl get --overrides") + " lists only your own"
 }
 
 // insteadOfDiff says what compares apps outside a values repo, given the arguments of diff.
-func insteadOfDiff(args []string) string {
+func insteadOfDiff(args []string) finding.Advice {
 	if len(args) != 2 {
 		return ""
 	}
-	return "no command compares two apps, but kubectl apl set image --from SOURCE --app TARGET shows the images that differ, and kubectl apl render APP prints all objects of one"
+	return "no command compares two apps, but " + finding.Command("kubectl apl set image --from SOURCE --app TARGET") +
+		" shows the images that differ, and " + finding.Command("kubectl apl render APP") + " prints all objects of one"
 }
 
 // needsEnvironments makes a command of chart say what to do in an Argo CD repository that has no environments. That comes before
@@ -59,7 +67,7 @@ func (o *chartOptions) needsEnvironments(cmd *cobra.Command) *cobra.Command {
 		if err != nil || hasEnvironments || o.findArgoRepo(ctx) == "" {
 			return nil //nolint:nilerr // The command reports an invalid .apl.yaml.
 		}
-		return fmt.Errorf("chart %s is for the environments of --defaults, --apps and --tenants, and none is set; %s", cmd.Name(), changeChartVersion)
+		return finding.Errorf("chart %s is for the environments of --defaults, --apps and --tenants, and none is set; %s", cmd.Name(), changeChartVersion())
 	}
 	checkArgs := cmd.Args
 	cmd.Args = func(cmd *cobra.Command, args []string) error {

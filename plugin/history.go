@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
@@ -65,7 +66,7 @@ func (o *historyOptions) run(ctx context.Context, args []string) error {
 		return fmt.Errorf("--path: %w", err)
 	}
 	o.streams.busy(ctx, "reading the history")
-	if err := o.refuseInArgoRepo(ctx, "history", insteadOfHistory); err != nil {
+	if err := o.refuseInArgoRepo(ctx, "history", insteadOfHistory()); err != nil {
 		return err
 	}
 	tree, err := openTree(o.repo.dir)
@@ -145,7 +146,7 @@ func (o *historyOptions) request(ctx context.Context, tree *repotree.Tree, clone
 			return history.Request{}, err
 		}
 	}
-	if err := o.refuseAddOns(ctx, tree, names, insteadOfHistory); err != nil {
+	if err := o.refuseAddOns(ctx, tree, names, insteadOfHistory()); err != nil {
 		return history.Request{}, err
 	}
 	ids, err := applist.Select(repo, names, "")
@@ -159,4 +160,6 @@ func (o *historyOptions) request(ctx context.Context, tree *repotree.Tree, clone
 	return history.RequestFor(ids[0], application, o.helm), nil
 }
 
-const insteadOfHistory = "use git log -p on the app's files, which kubectl apl values APP names"
+func insteadOfHistory() finding.Advice {
+	return "use " + finding.Command("git log -p") + " on the app's files, which " + finding.Command("kubectl apl values APP") + " names"
+}

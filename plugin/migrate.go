@@ -213,7 +213,7 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 		r = view.Approval(plan, o.clusterName(), made+".", o.rollbackCommand(plan), o.dry(), err)
 	}
 	if plan.Commit != "" && !printsApprovalPage { // The cluster can have had errors that CI is going to find.
-		r.Next = append(r.Next, "kubectl apl validate"+o.chartsForValidate())
+		r.Next = append(r.Next, finding.Command("kubectl apl validate"+o.chartsForValidate()))
 	}
 	r.Undo = o.undoSteps(plan, ending)
 	return o.finish(r, plan, plan.Blocked() || plan.Refused() || result.Status == move.Declined, ending)
@@ -264,7 +264,7 @@ func (o *migrateOptions) clusterName() string {
 }
 
 // undoSteps lists the ways to undo the migration. It suggests git revert only if this run's commit is not pushed.
-func (o *migrateOptions) undoSteps(plan *migrate.Plan, ending outcome) (steps []string) {
+func (o *migrateOptions) undoSteps(plan *migrate.Plan, ending outcome) (steps []finding.Advice) {
 	if ending.undo != "" {
 		steps = append(steps, ending.undo)
 	}
@@ -274,8 +274,8 @@ func (o *migrateOptions) undoSteps(plan *migrate.Plan, ending outcome) (steps []
 		if plan.Pushed != nil {
 			when = "a revert is not enough"
 		}
-		steps = append(steps, when+": "+o.rollbackCommand(plan),
-			"without a running apl-operator: kubectl apl rollback -f "+finding.ShellQuote(plan.Backup)+" --push",
+		steps = append(steps, finding.Prose(when+": ")+o.rollbackCommand(plan),
+			"without a running apl-operator: "+finding.Command("kubectl apl rollback -f", plan.Backup, "--push"),
 			"keep that backup private: it holds live values")
 	case o.dry() && plan.Summary.Migrate > 0 && o.backupPlace() != "":
 		steps = append(steps, "a real run: drop its commit or, once pushed, "+o.rollbackCommand(plan))
@@ -284,14 +284,14 @@ func (o *migrateOptions) undoSteps(plan *migrate.Plan, ending outcome) (steps []
 }
 
 // rollbackCommand returns the command that takes back a pushed plan. For a plan of some apps, it leaves the others in git.
-func (o *migrateOptions) rollbackCommand(plan *migrate.Plan) string {
-	command := "kubectl apl rollback --push"
+func (o *migrateOptions) rollbackCommand(plan *migrate.Plan) finding.Advice {
+	command := finding.Command("kubectl apl rollback --push")
 	if len(o.options.Apps) == 0 && o.selector == "" {
 		return command
 	}
 	for _, a := range plan.Apps {
 		if a.Action == migrate.Migrate || a.Action == migrate.Unchanged {
-			command += " " + finding.ShellQuote(view.Name(a))
+			command = command.With(view.Name(a))
 		}
 	}
 	return command
@@ -344,7 +344,7 @@ func (o *migrateOptions) describe(result move.MigrateResult, err error) outcome 
 
 // stepWithFix advises the user to run migrate again with --push, --wait and --fix-root-app. The reason is that a plain
 // git push could stall the root app. It returns "" if the advice does not apply to this run.
-func (o *migrateOptions) stepWithFix(written move.Written) string {
+func (o *migrateOptions) stepWithFix(written move.Written) finding.Advice {
 	var missingFlags []string
 	for _, name := range []string{"push", "wait", "fix-root-app"} {
 		if !o.has(name) {
@@ -356,15 +356,15 @@ func (o *migrateOptions) stepWithFix(written move.Written) string {
 	case written.Status == move.Planned: // a dry run
 		advice += " in place of --dry-run"
 	case written.Status == move.Declined && len(o.filenames) == 0:
-		return advice
+		return finding.Prose(advice)
 	case written.Status == move.Committed && len(o.filenames) == 0: // committed from the live cluster, without -f
-		dropCommit := o.repo.git(fmt.Sprintf("reset --keep %.10s~", written.Commit))
-		return "a plain push can stall the root app, so run " + dropCommit + ", and then " + advice
+		dropCommit := finding.Command(fmt.Sprintf("%s reset --keep %.10s~", o.repo.git(), written.Commit))
+		return "a plain push can stall the root app, so run " + dropCommit + ", and then " + finding.Prose(advice)
 	default:
 		return ""
 	}
 	if len(o.filenames) > 0 {
 		advice += ", and without -f" // --fix-root-app cannot be used with -f.
 	}
-	return advice
+	return finding.Prose(advice)
 }

@@ -20,11 +20,11 @@ const adoptTime = 10 * time.Minute
 
 // holdStep returns the advice to run migrate --artifacts --hold before the push. That command stops the auto-sync of
 // the -artifacts Applications.
-func (c *command) holdStep() string {
-	text := "before you push, pause apl-operator and run: kubectl apl migrate --artifacts --hold"
+func (c *command) holdStep() finding.Advice {
+	text := "before you push, pause apl-operator and run: " + finding.Command("kubectl apl migrate --artifacts --hold")
 	for _, name := range []string{"releases", "helmfile"} {
 		if f := c.cmd.Flag(name); f.Changed {
-			text += " --" + name + "=" + finding.ShellQuote(f.Value.String())
+			text = text.With("--" + name + "=" + f.Value.String())
 		}
 	}
 	return text
@@ -80,7 +80,7 @@ func (o *migrateOptions) handOver(ctx context.Context, apps []string) (err error
 		ending = nothingToDo()
 	case o.handover.HoldOnly && !o.dry():
 		ending.text = "Held " + finding.Count(appCount, "Application") + "."
-		ending.next = "git push, kubectl apl bootstrap, then this command without --hold"
+		ending.next = finding.Command("git push") + ", " + finding.Command("kubectl apl bootstrap") + ", then this command without --hold"
 	}
 	return o.finish(o.view().Handover(plan), plan, stopped, ending)
 }

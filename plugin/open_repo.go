@@ -19,6 +19,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // This file opens either kind of repository, and has the advice that depends on its kind.
@@ -276,17 +277,17 @@ func (c *command) rootFlags() []string {
 }
 
 // stepAfterPush returns the command that follows a push into the cluster, or "" outside App Platform.
-func (c *command) stepAfterPush() string {
+func (c *command) stepAfterPush() finding.Advice {
 	if c.argoRoot != "" {
 		return ""
 	}
-	return statusCommand
+	return statusCommand()
 }
 
 // undoCommand returns the command that takes back a pushed edit.
-func (o *valuesOptions) undoCommand(commit string, edits *appedit.Edits) string {
+func (o *valuesOptions) undoCommand(commit string, edits *appedit.Edits) finding.Advice {
 	if !edits.AreOfPlatform() {
-		return o.repo.git(fmt.Sprintf("revert %.10s", commit)) + " && " + o.pushCommand()
+		return o.repo.git("revert", fmt.Sprintf("%.10s", commit)) + " && " + o.pushCommand()
 	}
 	command := history.UndoCommand(commit, edits.Changed()) + " --push"
 	if o.allowImmutable {

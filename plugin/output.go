@@ -16,17 +16,18 @@ import (
 )
 
 const (
-	formatHTML    = printer.Format("html")
-	runForReal    = "run the same command without --dry-run"
-	statusCommand = "kubectl apl status"
-	runAgain      = "fix the errors above, then run the same command again"
+	formatHTML = printer.Format("html")
+	runForReal = "run the same command without --dry-run"
+	runAgain   = "fix the errors above, then run the same command again"
 )
+
+func statusCommand() finding.Advice { return finding.Command("kubectl apl status") }
 
 // outcome describes the result of applying a plan, for the end of the report.
 type outcome struct {
 	text    string
-	next    string
-	undo    string
+	next    finding.Advice
+	undo    finding.Advice
 	err     error // causes exit code 2
 	idle    bool  // there was nothing to do
 	partial bool  // a write may have happened despite the error, so print machine-readable output too
@@ -53,13 +54,13 @@ func (c *command) finish(r *report.Report, data any, hasFindings bool, ending ou
 		r.Outcome = ""
 		r.Next = nil
 	case ending.next != "":
-		r.Next = append([]string{ending.next}, r.Next...)
+		r.Next = append([]finding.Advice{ending.next}, r.Next...)
 	case hasFindings && ending.idle: // There was nothing to do, but the findings need a fix.
 		r.Outcome = "Nothing to write."
-		r.Next = []string{runAgain}
+		r.Next = []finding.Advice{runAgain}
 	}
 	if ending.undo != "" && r.Undo == nil {
-		r.Undo = []string{ending.undo}
+		r.Undo = []finding.Advice{ending.undo}
 	}
 	var err error
 	switch {
@@ -102,7 +103,7 @@ func (c *command) humanReadable() bool {
 // print renders a report to standard output.
 func (c *command) print(r *report.Report, mayPage bool) (err error) {
 	c.streams.Quiet()
-	c.advisor().completeReport(r)
+	r.EditAdvice(c.advisor().withTarget)
 	var text string
 	switch c.format {
 	case printer.Markdown:
@@ -144,7 +145,7 @@ func (c *command) commentLimit() (int, error) {
 
 // printStderr renders a report to standard error, which keeps standard output free for data.
 func (c *command) printStderr(r *report.Report) {
-	c.advisor().completeReport(r)
+	r.EditAdvice(c.advisor().withTarget)
 	fmt.Fprint(c.streams.ErrOut, c.renderer(c.streams.ErrOut).Render(r))
 }
 

@@ -6,14 +6,15 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // pushByHand returns the git command that pushes the current branch of the clone around a folder. The refusal says why
 // git push would not update the branch that --push updates.
-func (c *command) pushByHand(dir string) (command string, refusal error) {
+func (c *command) pushByHand(dir string) (command finding.Advice, refusal error) {
 	in := repoFlags{dir: dir}
 	if c.repo.allowDetached {
-		return in.git("push origin HEAD:BRANCH"), nil
+		return in.git("push", "origin", "HEAD:BRANCH"), nil
 	}
 	folder := cmp.Or(dir, ".")
 	options := []gitrepo.Option{gitrepo.WithEnv(c.env.Lookup), gitrepo.WithPushDefaults()}
@@ -22,15 +23,15 @@ func (c *command) pushByHand(dir string) (command string, refusal error) {
 		return in.git("push"), nil
 	}
 	args, refusal := repo.PushByHand()
-	command = in.git(args)
+	command = finding.Command(in.git().String() + " " + args)
 	if refusal == nil {
 		return command, nil
 	}
-	return command, rewordedError{cause: refusal, text: strings.Replace(refusal.Error(), "git "+args, command, 1)}
+	return command, rewordedError{cause: refusal, text: strings.Replace(refusal.Error(), "git "+args, command.String(), 1)}
 }
 
 // pushCommand returns the git command that pushes the commit of this run.
-func (c *command) pushCommand() string {
+func (c *command) pushCommand() finding.Advice {
 	command, _ := c.pushByHand(c.repo.dir) // The command is one that git does not refuse.
 	return command
 }

@@ -164,7 +164,7 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	if keepsOldSetting && isInGit {
 		ending.text = strings.Replace(ending.text, nothingToDo().text, "Nothing to write.", 1)
 		ending.next = result.Answers[0]
-		r.Next = slices.Concat(result.Answers[1:], []string{"then run the same command again"})
+		r.Next = slices.Concat(result.Answers[1:], []finding.Advice{"then run the same command again"})
 	}
 	blocked := result.Status == move.Held || plan.Blocked()
 	differs := o.check && (plan.Summary.Files > 0 || result.OperatorStopped)
@@ -173,7 +173,7 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 
 // pushStep returns the command that pushes the commit of this run. Unlike git push, it pauses an app whose chart and values
 // change together. A run whose inputs are files does that only with --wait.
-func (o *reconcileOptions) pushStep(plan *reconcile.Plan) string {
+func (o *reconcileOptions) pushStep(plan *reconcile.Plan) finding.Advice {
 	flags := "--push"
 	readsFiles := len(o.filenames) > 0 || o.platform.given()
 	hasCluster := o.connection != nil && !o.restore
@@ -181,7 +181,7 @@ func (o *reconcileOptions) pushStep(plan *reconcile.Plan) string {
 		flags += " --wait"
 	}
 	if command, canShow := o.typedCommand(); canShow {
-		return command + " " + flags
+		return command.With(strings.Fields(flags)...)
 	}
-	return "run the same command with " + flags
+	return finding.Prose("run the same command with " + flags)
 }

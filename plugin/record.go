@@ -73,9 +73,9 @@ func (o *recordOptions) run(ctx context.Context, args []string) error {
 	unread := slices.Concat(facts.ArgoCD.Unknown, c.Installation.Unread)
 	slices.Sort(unread)
 	r.Add(report.Group{Title: "NOT READ", Lines: slices.Compact(unread)})
-	next := "kubectl apl status -f "
+	next := finding.Command("kubectl apl status -f", args[0])
 	if o.outsideGit {
-		next = "kubectl apl diff --base HEAD -f "
+		next = finding.Command("kubectl apl diff --base HEAD -f", args[0])
 	}
-	return o.finish(r, nil, false, outcome{next: next + finding.ShellQuote(args[0])})
+	return o.finish(r, nil, false, outcome{next: next})
 }

@@ -46,13 +46,8 @@ func (f flags) addAllowDetached() {
 	f.mark(rare, "allow-detached")
 }
 
-// git returns a git command line for the repo, to suggest to the user.
-func (r repoFlags) git(args string) string {
-	if r.dir == "" {
-		return "git " + args
-	}
-	return "git -C " + finding.ShellQuote(r.dir) + " " + args
-}
+// git returns a git command for the repo, to suggest to the user.
+func (r repoFlags) git(args ...string) finding.Advice { return finding.Git(r.dir, args...) }
 
 // openRepo opens the values repo that --repo names, or else the nearest one at or above the working directory.
 func (c *command) openRepo() (*gitrepo.Repo, error) {

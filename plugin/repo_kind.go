@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -76,16 +77,16 @@ func hasAny(dir string, patterns ...string) bool {
 
 // refuseInArgoRepo returns an error in an Argo CD repository that is no values repo. The feature is a command or a flag, and
 // instead says what does its job there, or is "".
-func (c *command) refuseInArgoRepo(ctx context.Context, feature, instead string) error {
+func (c *command) refuseInArgoRepo(ctx context.Context, feature string, instead finding.Advice) error {
 	if c.findArgoRepo(ctx) == "" {
 		return nil
 	}
 	return errForPlatform(feature, instead)
 }
 
-func errForPlatform(feature, instead string) error {
+func errForPlatform(feature string, instead finding.Advice) error {
 	const works = "get, values, why, set, edit, validate, render and diff --base work here"
-	return fmt.Errorf("%s is for App Platform, and this is another Argo CD repository; %s", feature, cmp.Or(instead, works))
+	return finding.Errorf("%s is for App Platform, and this is another Argo CD repository; %s", feature, cmp.Or(instead, works))
 }
 
 // explainMissingRepo says that a command is for App Platform, if it has failed for lack of a values repo in another Argo CD
@@ -99,7 +100,7 @@ func (c *command) explainMissingRepo(ctx context.Context, err error) error {
 		return c.withOtherRepos(err)
 	}
 	feature := strings.TrimPrefix(c.cmd.CommandPath(), c.cmd.Root().CommandPath()+" ")
-	instead := ""
+	instead := finding.Prose("")
 	if feature == "diff" {
 		feature = "diff without --base"
 		instead = insteadOfDiff(c.cmd.Flags().Args())

@@ -131,8 +131,9 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 		o.logStep(a.App, string(s.Name), s.Text)
 	})
 	if errors.Is(err, cluster.ErrWebhook) {
-		err = fmt.Errorf("%w; check apl-webhook with kubectl get pods -n %s, or in an emergency turn off its check of Applications with "+
-			`kubectl patch validatingwebhookconfiguration %[2]s -p '{"webhooks":[{"name":"applications.apl.io","$patch":"delete"}]}'`, err, catalog.Namespace)
+		const withoutCheck = `{"webhooks":[{"name":"applications.apl.io","$patch":"delete"}]}`
+		err = finding.Errorf("%w; check apl-webhook with %s, or in an emergency turn off its check of Applications with %s",
+			err, finding.Command("kubectl get pods -n", catalog.Namespace), finding.Command("kubectl patch validatingwebhookconfiguration", catalog.Namespace, "-p", withoutCheck))
 	}
 	begun = begun || plan.Commit != "" || o.lastPush != nil
 	ending := o.clusterOutcome(ctx, err, begun, "Restored.")

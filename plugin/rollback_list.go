@@ -57,7 +57,7 @@ func (o *rollbackOptions) listBackups(apps []string) error {
 		content := "damaged"
 		if b.Error == "" {
 			content = finding.Count(len(b.Apps), "app")
-			did.next = cmp.Or(did.next, "kubectl apl rollback --dry-run -f "+finding.ShellQuote(b.File))
+			did.next = cmp.Or(did.next, finding.Command("kubectl apl rollback --dry-run -f", b.File))
 		}
 		table.Row(b.Written.Format("2006-01-02 15:04Z"), content, filepath.Base(b.File))
 	}

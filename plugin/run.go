@@ -24,6 +24,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/instances/run"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -141,7 +142,7 @@ func (o *runOptions) operation(instance string, command []string) (*ops.Operatio
 func (o *runOptions) run(ctx context.Context, args []string) error {
 	switch dash := o.cmd.ArgsLenAtDash(); {
 	case dash != 1 && (dash >= 0 || len(args) != 1):
-		return errors.New("expected one INSTANCE, and the command after --; see kubectl apl run --help")
+		return finding.Errorf("expected one INSTANCE, and the command after --; see %s", finding.Command("kubectl apl run --help"))
 	case o.image == "" && (o.runbook == "" || len(args) > 1):
 		return errors.New("pass --image with a command, or --runbook without one")
 	case o.cmd.Flags().Changed("output") && !o.dry():

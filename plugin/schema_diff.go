@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/schema"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
@@ -27,7 +28,10 @@ type schemaDiffOptions struct {
 }
 
 // checkUpgradeByPreview is the advice for the apps of such a repository.
-const checkUpgradeByPreview = "to check its apps, change the chart or its version in the work tree, and run: kubectl apl diff --base HEAD"
+func checkUpgradeByPreview() finding.Advice {
+	return "to check its apps, change the chart or its version in the work tree, and run: " +
+		finding.Command("kubectl apl diff --base HEAD")
+}
 
 // NewCmdSchema returns the command kubectl apl schema.
 func NewCmdSchema(streams Streams, env Env, connection *connection) *cobra.Command {
@@ -71,7 +75,7 @@ func (o *schemaDiffOptions) run(ctx context.Context, args []string) (err error) 
 	o.inOtherRepo = o.findArgoRepoWith(ctx, true) != ""
 	asksForApps := o.repo.dir != "" || len(o.apps) > 0
 	if o.inOtherRepo && asksForApps {
-		return errForPlatform("schema diff with --repo or --app", checkUpgradeByPreview)
+		return errForPlatform("schema diff with --repo or --app", checkUpgradeByPreview())
 	}
 	o.wanted, err = appIDs(ctx, "--app", o.apps, repoApps(&o.repo.dir))
 	if err != nil {
@@ -97,7 +101,7 @@ func (o *schemaDiffOptions) run(ctx context.Context, args []string) (err error) 
 	r := o.view().SchemaDiff(result)
 	if o.inOtherRepo {
 		r.Outcome = "No value files were checked, because this is no values repo."
-		r.Next = []string{checkUpgradeByPreview}
+		r.Next = []finding.Advice{checkUpgradeByPreview()}
 	}
 	return o.finish(r, result, failed, outcome{})
 }

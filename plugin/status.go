@@ -17,7 +17,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
 	appstatus "github.com/kubectl-apl/kubectl-apl/internal/move/status"
-	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
@@ -120,7 +119,7 @@ func (o *statusOptions) readRepo(ctx context.Context, tree *repotree.Tree) error
 	if err != nil {
 		return err
 	}
-	o.in.Repo, o.in.RepoDir = &repo, finding.ShellQuote(tree.Dir)
+	o.in.Repo, o.in.RepoDir = &repo, tree.Dir
 	o.in.Config, err = tree.Config()
 	if err != nil {
 		return err

@@ -61,9 +61,9 @@ func (o *statusOptions) runFleet(ctx context.Context) error {
 			perContext := *o
 			perContext.connection, perContext.streams = o.connection.forContext(name), Streams{}
 			perContext.in.Progress = nil
-			row := move.ClusterStatus{Context: name, Next: statusCommand}
+			row := move.ClusterStatus{Context: name, Next: statusCommand()}
 			if o.in.RootApp != argocd.RootApp {
-				row.Next += " --root-app=" + finding.ShellQuote(o.in.RootApp)
+				row.Next = row.Next.With("--root-app=" + o.in.RootApp)
 			}
 			var err error
 			row.Status, err = perContext.readContext(ctx, config, name)

@@ -20,6 +20,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/collect"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
@@ -183,7 +184,8 @@ func (o *submitOptions) show(receipt *collect.Receipt, collected *move.Outcome) 
 	case o.dryRun == cluster.DryRunClient:
 		verdict = "Not validated: the values of " + name + ". --dry-run=server validates them."
 	case !o.dry():
-		ending = outcome{text: "Submitted.", next: "apl-controller commits it, or someone with access to git runs: kubectl apl collect"}
+		ending = outcome{text: "Submitted.", next: "apl-controller commits it, or someone with access to git runs: " +
+			finding.Command("kubectl apl collect").ForOthers()}
 	}
 	if !receipt.Refused {
 		o.warnAbout(receipt)
@@ -224,8 +226,8 @@ func (o *submitOptions) warnAbout(r *collect.Receipt) {
 		o.warn("not validated: apl-webhook is not installed, or does not enforce its rules; the values are validated when they are collected")
 	}
 	if r.Object.Annotations[submission.BaseAnnotation] == "" {
-		o.warn("the base of these values is unknown, so they can replace only a custom file without values; "+
-			"start from kubectl apl submit %s --current", o.request.App)
+		o.warn("the base of these values is unknown, so they can replace only a custom file without values; start from %s",
+			finding.Command("kubectl apl submit", o.request.App.String(), "--current"))
 	}
 }
 
@@ -240,18 +242,18 @@ func submittedBy(s *submission.Submission) string {
 // it does not know unchanged.
 func (o *submitOptions) withNextStep(r *collect.Receipt, err error) error {
 	id := o.request.App
-	get := "kubectl get configmap " + submission.NameFor(id) + " -n " + submission.Namespace + " -o yaml"
+	get := finding.Command("kubectl get configmap", submission.NameFor(id), "-n", submission.Namespace, "-o", "yaml")
 	switch {
 	case errors.Is(err, collect.ErrWaiting):
-		return fmt.Errorf("%s has a pending submission%s; read it with %s, then have it collected or use --replace", id, submittedBy(r.Before), get)
+		return finding.Errorf("%s has a pending submission%s; read it with %s, then have it collected or use --replace", id, submittedBy(r.Before), get)
 	case errors.Is(err, cluster.ErrChanged):
-		return fmt.Errorf("the submission for %s has just changed; read it with %s, then try again", id, get)
+		return finding.Errorf("the submission for %s has just changed; read it with %s, then try again", id, get)
 	case errors.Is(err, cluster.ErrNotFound):
 		return fmt.Errorf("namespace %s not found; install apl-webhook, or check --context", submission.Namespace)
 	case errors.Is(err, cluster.ErrForbidden):
 		return fmt.Errorf("%w; Role apl-submitter, which is installed with apl-webhook, allows it", err)
 	case errors.Is(err, cluster.ErrWebhook):
-		return fmt.Errorf("%w; nothing was submitted; check kubectl get pods -n apl-webhook, then try again", err)
+		return finding.Errorf("%w; nothing was submitted; check %s, then try again", err, finding.Command("kubectl get pods -n apl-webhook"))
 	}
 	return err
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 func newCmdSuspend(streams Streams, env Env, connection *connection) *cobra.Command {
@@ -28,7 +29,7 @@ func newCmdSuspend(streams Streams, env Env, connection *connection) *cobra.Comm
 		return c.print(&report.Report{
 			Verdict: "Suspended " + id.String() + ": Argo CD neither syncs nor heals it.",
 			Outcome: "It stays so until you resume it, and counts as overdue after " + until.UTC().Format(time.RFC3339) + ".",
-			Undo:    []string{"kubectl apl resume " + id.String()},
+			Undo:    []finding.Advice{finding.Command("kubectl apl resume", id.String())},
 		}, true)
 	}
 	f := c.define(run, &cobra.Command{
@@ -66,7 +67,7 @@ func newCmdResume(streams Streams, env Env, connection *connection) *cobra.Comma
 		if err != nil {
 			return err
 		}
-		r := &report.Report{Verdict: "Resumed " + result.App.String() + ".", Next: []string{statusCommand}}
+		r := &report.Report{Verdict: "Resumed " + result.App.String() + ".", Next: []finding.Advice{statusCommand()}}
 		switch {
 		case !result.WasSuspended:
 			r.Verdict = "Nothing to do: " + result.App.String() + " is not suspended."

@@ -45,7 +45,9 @@ any app's, in all apps of that commit. Repeat a failed undo to finish it.`,
 	return o.cmd
 }
 
-const insteadOfUndo = "use git revert, and see its effect with kubectl apl diff --base HEAD~"
+func insteadOfUndo() finding.Advice {
+	return "use " + finding.Command("git revert") + ", and see its effect with " + finding.Command("kubectl apl diff --base HEAD~")
+}
 
 // commitID matches the start of a commit's ID.
 var commitID = regexp.MustCompile(`^[0-9a-f]{4,64}$`)
@@ -53,14 +55,14 @@ var commitID = regexp.MustCompile(`^[0-9a-f]{4,64}$`)
 func (o *undoOptions) run(ctx context.Context, names []string) error {
 	o.commit = strings.ToLower(o.commit)
 	if o.cmd.Flags().Changed("commit") && !commitID.MatchString(o.commit) {
-		return errors.New("--commit takes the ID of a commit; kubectl apl history lists them")
+		return finding.Errorf("--commit takes the ID of a commit; %s lists them", finding.Command("kubectl apl history"))
 	}
 	if err := o.checkWriteFlags(); err != nil {
 		return err
 	}
 	silenceHelm()
 	o.streams.busy(ctx, "reading the history")
-	if err := o.refuseInArgoRepo(ctx, "undo", insteadOfUndo); err != nil {
+	if err := o.refuseInArgoRepo(ctx, "undo", insteadOfUndo()); err != nil {
 		return err
 	}
 	tree, err := openTree(o.repo.dir)
@@ -117,7 +119,7 @@ func (o *undoOptions) find(ctx context.Context, tree *repotree.Tree, names []str
 		if err != nil {
 			return nil, err
 		}
-		if err := o.refuseAddOns(ctx, tree, names, insteadOfUndo); err != nil {
+		if err := o.refuseAddOns(ctx, tree, names, insteadOfUndo()); err != nil {
 			return nil, err
 		}
 		request.Of, err = applist.Select(repo, names, "")
@@ -129,7 +131,7 @@ func (o *undoOptions) find(ctx context.Context, tree *repotree.Tree, names []str
 	if errors.Is(err, history.ErrNoChange) {
 		subject := phrase.Join(" of ", "overrides", strings.Join(names, " and "))
 		noCommit := phrase.Join(" ", "no commit", o.commit)
-		return nil, fmt.Errorf("%s in this clone changes %s; kubectl apl history lists its commits", noCommit, subject)
+		return nil, finding.Errorf("%s in this clone changes %s; %s lists its commits", noCommit, subject, finding.Command("kubectl apl history"))
 	}
 	return undo, err
 }
@@ -137,7 +139,9 @@ func (o *undoOptions) find(ctx context.Context, tree *repotree.Tree, names []str
 // describe prepares the texts of an undo and stores them in o. These are the lines of the report, the commit message,
 // and the command to retry with.
 func (o *undoOptions) describe(undo *history.Undo) {
-	commandFor := func(commit string) string { return history.UndoCommand(commit, undo.Apps()) + o.writeFlags() }
+	commandFor := func(commit string) finding.Advice {
+		return history.UndoCommand(commit, undo.Apps()).With(o.writeFlags()...)
+	}
 	undoMark := history.UndoMark(undo.Commit.ID) // such as "Undo 1a2b3c4d5e"
 	o.identity = undoMark                        // lets a later run recognize that it repeats this undo
 	o.retry = commandFor(undo.Commit.ID)
@@ -150,7 +154,7 @@ func (o *undoOptions) describe(undo *history.Undo) {
 			undo: commandFor(undo.DoneBy),
 		}
 		if !o.push {
-			o.finished.next = history.UndoCommand(undo.Commit.ID, undo.Apps()) + " --push"
+			o.finished.next = history.UndoCommand(undo.Commit.ID, undo.Apps()).With("--push")
 		}
 		return
 	}
@@ -169,19 +173,18 @@ func (o *undoOptions) describe(undo *history.Undo) {
 	}
 }
 
-// writeFlags returns the flags of this run that control how an edit is written, for use in a suggested command. Each
-// flag has a space before it, as in " --push --wait".
-func (o *undoOptions) writeFlags() (flags string) {
+// writeFlags returns the flags of this run that control how an edit is written, for use in a suggested command.
+func (o *undoOptions) writeFlags() (flags []string) {
 	if o.apply && !o.push {
-		flags = " --write"
+		flags = append(flags, "--write")
 	}
 	for _, name := range []string{"push", "wait", "yes", "allow-immutable"} {
 		if o.has(name) {
-			flags += " --" + name
+			flags = append(flags, "--"+name)
 		}
 	}
 	if o.cmd.Flags().Changed("root-app") {
-		flags += " --root-app=" + finding.ShellQuote(o.rootApp)
+		flags = append(flags, "--root-app="+o.rootApp)
 	}
 	return flags
 }

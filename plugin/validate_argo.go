@@ -42,7 +42,7 @@ func (o *validateOptions) runInArgoRepo(ctx context.Context, names []string) err
 	if err != nil {
 		return err
 	}
-	if err := config.CheckRuleIDs(settings, ruleIDs(), "run kubectl apl explain to list the rules"); err != nil {
+	if err := config.CheckRuleIDs(settings, ruleIDs(), "run "+finding.Command("kubectl apl explain")+" to list the rules"); err != nil {
 		return err
 	}
 	result, err := withEachHelm(o.helm, func(major helmversion.Major) (*check.Result, error) {

@@ -29,7 +29,7 @@ func (o *valuesOptions) adviseOnFlags(edits *appedit.Edits) {
 	}
 	for _, a := range edits.Apps {
 		for i, f := range a.Change.Findings {
-			a.Change.Findings[i].Next = strings.Replace(f.Next, apitypes.Quote, advice, 1)
+			a.Change.Findings[i].Next = finding.Prose(strings.Replace(f.Next.String(), apitypes.Quote, advice, 1))
 		}
 	}
 }
@@ -65,20 +65,20 @@ func (o *valuesOptions) adviseOnTemplate(edits *appedit.Edits) {
 }
 
 // stepToLowerFile returns the advice to make an edit in a lower file that it overrides.
-func (o *valuesOptions) stepToLowerFile(file string, edits *appedit.Edits) string {
+func (o *valuesOptions) stepToLowerFile(file string, edits *appedit.Edits) finding.Advice {
 	step := "to change " + file + " instead, for all apps that read it, "
 	if o.apply {
 		step += "take this edit back and "
 	}
-	return step + o.runWithFile(file, edits)
+	return finding.Prose(step) + o.runWithFile(file, edits)
 }
 
 // stepsToNameFile returns a command with --file for each place that can take a refused edit.
-func (o *valuesOptions) stepsToNameFile(edits *appedit.Edits) (steps []string) {
+func (o *valuesOptions) stepsToNameFile(edits *appedit.Edits) (steps []finding.Advice) {
 	unplaced := group.Where(edits.Apps, func(a *appedit.EditResult) bool { return a.NoPlace != nil })
 	places := group.Where(edits.PlacesToName(), func(place argoapps.Place) bool { return place.File != o.argo.file })
 	if len(places) == 0 && len(unplaced) > 0 && len(edits.Apps) > 1 {
-		return []string{"edit " + unplaced[0].App + " apart from the other apps, since no one file takes all their edits"}
+		return []finding.Advice{finding.Prose("edit " + unplaced[0].App + " apart from the other apps, since no one file takes all their edits")}
 	}
 	for _, place := range places {
 		purpose := "if no app outside git reads the file"
@@ -92,20 +92,20 @@ func (o *valuesOptions) stepsToNameFile(edits *appedit.Edits) (steps []string) {
 		case place.IsMissing():
 			purpose = "to create the file"
 		}
-		steps = append(steps, purpose+", "+o.runWithFile(place.File, edits))
+		steps = append(steps, finding.Prose(purpose+", ")+o.runWithFile(place.File, edits))
 	}
 	return steps
 }
 
 // runWithFile returns the advice to run the same command with --file. It spells out the command, unless that would show a secret.
-func (o *valuesOptions) runWithFile(file string, edits *appedit.Edits) string {
+func (o *valuesOptions) runWithFile(file string, edits *appedit.Edits) finding.Advice {
 	flag := "--file " + finding.ShellQuote(file)
 	command, canShow := o.typedCommand()
 	hasSecret := func(argument string) bool {
 		return edits.HasSecretIn(argument) || move.HasSecret(secret.New(), argument)
 	}
-	if !canShow || slices.ContainsFunc(o.advisor().typed, hasSecret) {
-		return "run the same command with " + flag
+	if !canShow || slices.ContainsFunc(o.env.Args, hasSecret) {
+		return finding.Prose("run the same command with " + flag)
 	}
-	return "run: " + command + " " + flag
+	return "run: " + command.With("--file", file)
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // forEdit returns the purpose of a command that edits the apps of some names.
@@ -80,10 +81,10 @@ func (o *valuesOptions) onlyShown(d decision.Decision) outcome {
 		write += " --yes"
 		push += " --yes"
 	}
-	ending := outcome{text: "Dry run: nothing was written.", next: "run the same command with " + write + " in place of --dry-run"}
+	ending := outcome{text: "Dry run: nothing was written.", next: finding.Prose("run the same command with " + write + " in place of --dry-run")}
 	switch {
 	case !o.dry():
-		ending = outcome{text: "Nothing was written.", next: "add " + write + " to commit it, or " + push + " to push it too"}
+		ending = outcome{text: "Nothing was written.", next: finding.Prose("add " + write + " to commit it, or " + push + " to push it too")}
 	case wouldWrite:
 		ending.next = runForReal
 	}
@@ -168,7 +169,7 @@ func (o *valuesOptions) writeEdit(ctx context.Context, edits *appedit.Edits, r *
 		edits.Pushed = written.Branch.Upstream.String()
 		ending.undo = ""
 		if removesFields && !o.has("wait") {
-			ending.next = "unless apl-controller runs, make sure that what you removed leaves the cluster: " + move.HandOverCommand
+			ending.next = "unless apl-controller runs, make sure that what you removed leaves the cluster: " + move.HandOverCommand()
 		}
 		if written.Files > 0 && edits.ChangesValues() {
 			ending.undo = o.undoCommand(written.Pushed.Commit, edits)

@@ -90,7 +90,7 @@ func TestWarningsPassTheAPIServer(t *testing.T) {
 
 // TestCutWarning holds that warnings are whole where there is room, and that one which is cut still ends with its rule: submit shows the finding by it.
 func TestCutWarning(t *testing.T) {
-	long := finding.Finding{Rule: "values-secret", Message: "a literal value", Next: strings.Repeat("use a reference, ", 30) + "as the guide says"}
+	long := finding.Finding{Rule: "values-secret", Message: "a literal value", Next: finding.Prose(strings.Repeat("use a reference, ", 30) + "as the guide says")}
 	if got := warnings([]finding.Finding{long}); len(got) != 1 || !strings.HasSuffix(got[0], "as the guide says (values-secret)") {
 		t.Errorf("got %q", got)
 	}

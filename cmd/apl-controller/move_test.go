@@ -71,7 +71,7 @@ func testCommitsNoSecret(p platform) {
 	p.operate("queue", "auth: {password: "+appPassword+"}")
 	p.runUntilSettled()
 	wantNoSecret(t, "git", p.git.Git(t, "log", "--patch", "main"))
-	if held := p.state().Held; len(held) != 1 || !strings.Contains(held[0].Next, "kubectl apl migrate shop/queue") {
+	if held := p.state().Held; len(held) != 1 || !strings.Contains(held[0].Next.String(), "kubectl apl migrate shop/queue") {
 		t.Errorf("want queue held, with the command that moves it; got %v", held)
 	}
 }

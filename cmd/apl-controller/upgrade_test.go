@@ -291,7 +291,7 @@ func (u upgrade) wantCommand() {
 	}
 	if len(names) > 0 {
 		u.later = pause.Limit + time.Minute
-		u.want(1, "status", "still paused after its deadline", pause.Command(argocd.Namespace, names...))
+		u.want(1, "status", "still paused after its deadline", pause.Command(argocd.Namespace, names...).String())
 	}
 }
 

@@ -85,7 +85,7 @@ func (s *subject) tooManyEntries() []placed {
 		return nil
 	}
 	if list, _ := s.sources[s.chart].Helm()["valueFiles"].([]any); len(list) > maxEntries {
-		return []placed{errorAt(s.at(s.chart).Key("helm").Key("valueFiles"), RuleOrder, fmt.Sprintf("too many value files (%d)", len(list)), s.valueFilesHint())}
+		return []placed{errorAt(s.at(s.chart).Key("helm").Key("valueFiles"), RuleOrder, fmt.Sprintf("too many value files (%d)", len(list)), finding.Prose(s.valueFilesHint()))}
 	}
 	return nil
 }
@@ -109,12 +109,12 @@ func (s *subject) name() string {
 	return s.Name()
 }
 
-func errorAt(at values.Path, rule, message, next string) placed {
+func errorAt(at values.Path, rule, message string, next finding.Advice) placed {
 	return placed{at: at, Finding: finding.Finding{Rule: rule, Severity: finding.Error, Message: message, Next: next}}
 }
 
 // shape returns a list with one error of the rule application-shape.
-func shape(at values.Path, message, next string) []placed {
+func shape(at values.Path, message string, next finding.Advice) []placed {
 	return []placed{errorAt(at, RuleShape, message, next)}
 }
 

@@ -106,7 +106,7 @@ func (a *applicationFile) unusable(appName string) finding.Finding {
 	switch {
 	case errors.Is(a.err, errEmpty):
 		f.Rule, f.Severity, f.Message = RuleShape, finding.Warning, "the file is empty"
-		f.Next = "add the Application, or remove the file: git rm " + finding.ShellQuote(a.path)
+		f.Next = "add the Application, or remove the file: " + finding.Command("git rm", a.path)
 	case a.object != nil: // The YAML parses, but is not a valid Application.
 		p := a.whyInvalid(appName)
 		f.Rule, f.Path, f.Message, f.Next = RuleShape, p.at.String(), p.Message, p.Next
@@ -136,9 +136,9 @@ func (a *applicationFile) whyInvalid(appName string) placed {
 	case objectName == "":
 		return errorAt(values.PathOf("metadata", "name"), RuleShape, "the Application has no name", "set it to match the file name")
 	}
-	next := "restore the file from git"
+	next := finding.Prose("restore the file from git")
 	if appName != "" { // Without a name, migrate would move all apps.
-		next = "regenerate it: kubectl apl migrate " + appName
+		next = "regenerate it: " + finding.Command("kubectl apl migrate", appName)
 	}
 	return errorAt(values.PathOf("spec"), RuleShape, "spec is missing or not a map", next)
 }
@@ -146,7 +146,7 @@ func (a *applicationFile) whyInvalid(appName string) placed {
 // textFindings reports extra documents, Argo CD's skip marker and duplicate keys.
 func (a *applicationFile) textFindings() []finding.Finding {
 	var out []finding.Finding
-	add := func(severity finding.Severity, line, column int, message, next string) {
+	add := func(severity finding.Severity, line, column int, message string, next finding.Advice) {
 		f := finding.Finding{Rule: RuleShape, Severity: severity, App: name(a.id), File: a.path, Line: line, Column: column, Message: message, Next: next}
 		if len(out) < maxFaults {
 			out = append(out, f)

@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -124,17 +125,17 @@ func (s *subject) identity() []placed {
 		return shape(s.releaseAt(), "invalid Helm release name", "set the app's release name")
 	case s.DestinationNamespace() != s.id.Namespace:
 		return shape(atNamespace, fmt.Sprintf("destination namespace %q does not match app %s", s.DestinationNamespace(), s.id),
-			"set namespace: "+s.id.Namespace)
+			finding.Prose("set namespace: "+s.id.Namespace))
 	case s.chart < 0 || s.sources[s.chart].Helm() == nil: // other rules report a missing chart or helm field
 	case releaseName(s.Application) == "":
 		return shape(s.releaseAt(), fmt.Sprintf("releaseName is missing, so Argo CD deploys release %s instead of %s", s.Name(), s.id.Release),
-			"set releaseName: "+s.id.Release)
+			finding.Prose("set releaseName: "+s.id.Release))
 	case err != nil || own.Release != s.id.Release:
 		return shape(s.releaseAt(), fmt.Sprintf("release name %q does not match app %s", s.Release(), s.id),
-			"set releaseName: "+s.id.Release)
+			finding.Prose("set releaseName: "+s.id.Release))
 	case s.Name() != s.id.Name():
 		return shape(values.PathOf("metadata", "name"), fmt.Sprintf("the Application of %s must be named %s", s.id, s.id.Name()),
-			"set name: "+s.id.Name()+"; if the old name is live, retire it first: Argo CD creates a new Application")
+			finding.Prose("set name: "+s.id.Name()+"; if the old name is live, retire it first: Argo CD creates a new Application"))
 	}
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -16,7 +17,7 @@ func (s *subject) label() []placed {
 	}
 	want := argocd.OwnerLabel + ": " + argocd.LabelManaged
 	return shape(values.PathOf("metadata", "labels", argocd.OwnerLabel), "missing label "+want+": not recognized as a platform app",
-		"add the label "+want)
+		finding.Prose("add the label "+want))
 }
 
 // protection checks that the Application survives the removal of its file or of the root app. It skips unmigrated
@@ -34,14 +35,14 @@ func (s *subject) protection() []placed {
 		case (key == "Prune" || key == "Delete") && value != "false":
 			against = option
 		case (key == "Replace" || key == "Force") && value == "true":
-			out = append(out, errorAt(at, RuleShape, "sync option "+option+" wipes the Application's status; Replace with Force recreates all its resources", next))
+			out = append(out, errorAt(at, RuleShape, "sync option "+option+" wipes the Application's status; Replace with Force recreates all its resources", finding.Prose(next)))
 		}
 	}
 	switch {
 	case !s.Protected():
-		out = append(out, errorAt(at, RuleShape, "not protected: removing its file or the root app deletes the app and its resources", next))
+		out = append(out, errorAt(at, RuleShape, "not protected: removing its file or the root app deletes the app and its resources", finding.Prose(next)))
 	case against != "":
-		out = append(out, errorAt(at, RuleShape, "sync option "+against+" conflicts with the deletion protection", next))
+		out = append(out, errorAt(at, RuleShape, "sync option "+against+" conflicts with the deletion protection", finding.Prose(next)))
 	}
 	return out
 }

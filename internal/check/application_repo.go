@@ -45,7 +45,7 @@ func (a *applicationFile) clusterFields() []placed {
 	paths := a.app.Annotation(argocd.RefreshPaths)
 	if want := argocd.WatchValueFiles(paths, a.id); a.id != (app.ID{}) && want != paths {
 		out = append(out, asWarnings(shape(values.PathOf("metadata", "annotations", argocd.RefreshPaths),
-			"these paths omit the value files, so Argo CD may miss changes to them", "append "+strings.TrimPrefix(want, paths)))...)
+			"these paths omit the value files, so Argo CD may miss changes to them", finding.Prose("append "+strings.TrimPrefix(want, paths))))...)
 	}
 	return out
 }
@@ -139,7 +139,7 @@ func (r *run) missingFiles(s *subject) []placed {
 			what = " is neither a regular file nor a link to one in the repo"
 		}
 		at := s.at(s.chart).Key("helm").Key("valueFiles").Index(i)
-		next := [...]string{"run kubectl apl reconcile", "create it; a comment is enough if there are no overrides"}[slot]
+		next := [...]finding.Advice{"run " + finding.Command("kubectl apl reconcile"), "create it; a comment is enough if there are no overrides"}[slot]
 		if j := slices.IndexFunc(r.strays, func(f File) bool { return f.Path != file && meantValueFile(f.Path) == file }); j >= 0 {
 			next = "rename the similar file: " + gitMove(r.strays[j].Path, file)
 		}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -41,9 +42,9 @@ func (s *subject) hydrator() []placed {
 func (s *subject) sourceFields() []placed {
 	switch {
 	case s.inline:
-		next := "run kubectl apl migrate APP"
+		next := "run " + finding.Command("kubectl apl migrate APP")
 		if s.known {
-			next = "run kubectl apl migrate " + s.id.String()
+			next = "run " + finding.Command("kubectl apl migrate", s.id.String())
 		}
 		return []placed{errorAt(inlineSource(), RuleInline, "not migrated: spec.source has inline values", next)}
 	case s.unusedSource:
@@ -84,7 +85,7 @@ func (s *subject) tool() []placed {
 	source, at := s.sources[s.chart], s.at(s.chart)
 	switch other := source.OtherTool(); {
 	case other != "":
-		return shape(at.Key(other), fmt.Sprintf("the source uses %s instead of Helm, so no value files are read", other), "remove "+other)
+		return shape(at.Key(other), fmt.Sprintf("the source uses %s instead of Helm, so no value files are read", other), finding.Prose("remove "+other))
 	case source.RepoURL == "":
 		return shape(at.Key("repoURL"), "the chart source has no repoURL", "set repoURL")
 	case source.Chart == "" && source.Path == "" && !source.OCI():

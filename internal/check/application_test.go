@@ -176,7 +176,7 @@ func runScenarios(t *testing.T, list map[string]scenario) {
 			if diff := cmp.Diff(tc.want, brief(got)); diff != "" {
 				t.Errorf("%s (-want +got)\n%s\n%+v", tc.reason, diff, got)
 			}
-			if !slices.ContainsFunc(got, func(f finding.Finding) bool { return strings.Contains(f.Message+"; "+f.Next, tc.says) }) && tc.says != "" {
+			if !slices.ContainsFunc(got, func(f finding.Finding) bool { return strings.Contains(f.Message+"; "+f.Next.String(), tc.says) }) && tc.says != "" {
 				t.Errorf("nothing says %q: %+v", tc.says, got)
 			}
 		})

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -18,12 +19,12 @@ func (s *subject) valueFiles() []placed {
 	source, helm := s.sources[s.chart], s.at(s.chart).Key("helm")
 	if source.Helm() == nil {
 		return []placed{errorAt(helm, RuleOrder, "helm is missing: no value files are read, and the release is named after the Application",
-			"set releaseName: "+s.id.Release+", and "+s.valueFilesHint())}
+			finding.Prose("set releaseName: "+s.id.Release+", and "+s.valueFilesHint()))}
 	}
 	at := helm.Key("valueFiles")
 	list, _ := source.Helm()["valueFiles"].([]any)
 	if len(list) == 0 {
-		return []placed{errorAt(at, RuleOrder, "no value files: only chart defaults apply", s.valueFilesHint())}
+		return []placed{errorAt(at, RuleOrder, "no value files: only chart defaults apply", finding.Prose(s.valueFilesHint()))}
 	}
 	return s.order(list, at)
 }
@@ -49,14 +50,14 @@ func (s *subject) order(list []any, at values.Path) (out []placed) {
 			why[i] = "the custom file is listed first, so managed values override it"
 		}
 		if why[i] != "" {
-			out = append(out, errorAt(at.Index(i), RuleOrder, why[i], s.valueFilesHint()))
+			out = append(out, errorAt(at.Index(i), RuleOrder, why[i], finding.Prose(s.valueFilesHint())))
 		}
 	}
 	single := len(list) == 1 && !strings.Contains(fmt.Sprint(list[0]), "*") // only a glob can match both files
 	if slot := slices.Index(kept, -1); slot >= 0 && (single || !slices.Contains(slots, -1)) {
 		out = append(out, errorAt(at, RuleOrder, [...]string{
 			"the managed file is not listed, so platform values are not applied",
-			"the custom file is not listed, so overrides have no effect"}[slot], s.valueFilesHint()))
+			"the custom file is not listed, so overrides have no effect"}[slot], finding.Prose(s.valueFilesHint())))
 	}
 	return out
 }
@@ -97,7 +98,7 @@ func (s *subject) inlineValues() (out []placed) {
 	for _, key := range s.sources[s.chart].Inline() {
 		switch at := s.at(s.chart).Key("helm").Key(key); key {
 		case "values", "valuesObject", "parameters", "fileParameters":
-			out = append(out, errorAt(at, RuleInline, "helm."+key+" overrides both value files", next))
+			out = append(out, errorAt(at, RuleInline, "helm."+key+" overrides both value files", finding.Prose(next)))
 		case "ignoreMissingValueFiles":
 			out = append(out, errorAt(at, RuleOrder, key+" can deploy chart defaults if a value file is missing", "remove it"))
 		}

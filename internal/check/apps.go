@@ -36,7 +36,7 @@ func copiedManaged(units []*unit) (out []finding.Finding) {
 		default:
 			out = append(out, finding.Finding{Rule: RuleEdited, Severity: finding.Warning, App: u.id.String(), File: file, Line: 1, Column: 1,
 				Message: "this file and " + first[u.release] + " were written for the same release: one is a copy",
-				Next:    "run kubectl apl reconcile"})
+				Next:    "run " + finding.Command("kubectl apl reconcile")})
 		}
 	}
 	return out

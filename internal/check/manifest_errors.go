@@ -49,7 +49,7 @@ func (m *manifestReader) checkSplitting(unparted int) {
 		message = "Argo CD misses a document: it splits only at --- lines"
 	}
 	m.incomplete = true
-	m.fault(RuleManifest, finding.Error, at, message, next)
+	m.fault(RuleManifest, finding.Error, at, message, finding.Prose(next))
 }
 
 // checkSeparators reports a line that starts with "---" and continues with anything but a comment. Argo CD treats it as
@@ -101,7 +101,7 @@ func (m *manifestReader) broken(at position, message string, unread bool) {
 	if bytes.Contains(lineAt(m.text, at.line), []byte("{{")) {
 		next = "templates are not rendered here, so commit the output; " + next
 	}
-	m.fault(RuleManifest, finding.Error, at, forKubernetes(message), next)
+	m.fault(RuleManifest, finding.Error, at, forKubernetes(message), finding.Prose(next))
 }
 
 // forKubernetes rewords a message of package values for a manifest. Kubernetes and Helm use the same parser.
@@ -118,7 +118,7 @@ func looksLikeManifest(file string, text []byte) bool {
 }
 
 // fault adds a finding about the file, unless m.silent is set or the file already has maxFaults findings.
-func (m *manifestReader) fault(rule string, severity finding.Severity, at position, message, next string) {
+func (m *manifestReader) fault(rule string, severity finding.Severity, at position, message string, next finding.Advice) {
 	if m.silent {
 		return
 	}

@@ -59,9 +59,10 @@ func (p *placer) place(m *manifest, again map[*object]bool) []finding.Finding {
 }
 
 type misplaced struct {
-	at        position
-	key       string // the field that determines the correct path
-	why, next string
+	at   position
+	key  string // the field that determines the correct path
+	why  string
+	next finding.Advice
 }
 
 // misplaced reports whether an object is in the wrong file. An object of unknown scope counts as namespaced if it has a
@@ -81,7 +82,7 @@ func (p *placer) misplaced(o *object) (misplaced, bool) {
 			"remove it, and deploy it with the team's own Applications"}, true
 	case known && id.Namespace == "":
 		return misplaced{o.kind, "kind", fmt.Sprintf("kind %s needs a namespace", kind),
-			fmt.Sprintf("set metadata.namespace, and move it to %s/<namespace>/%s/", layout.NamespacesDir, id.Files()[0].Folder)}, true
+			finding.Advicef("set metadata.namespace, and move it to %s/<namespace>/%s/", layout.NamespacesDir, id.Files()[0].Folder)}, true
 	}
 	return p.wrongPath(o, id)
 }
@@ -114,14 +115,14 @@ func (p *placer) wrongPath(o *object, id layout.ObjectID) (misplaced, bool) {
 }
 
 // move returns the advice for moving an object's file to the given path.
-func (p *placer) move(o *object, want string) string {
+func (p *placer) move(o *object, want string) finding.Advice {
 	if p.has(want) {
-		return want + " already exists: keep one of the two files"
+		return finding.Prose(want + " already exists: keep one of the two files")
 	}
 	return gitMove(o.path, want)
 }
 
 // gitMove returns a git mv command for the user. It quotes the names, which may come from an untrusted pull request.
-func gitMove(from, to string) string {
-	return "git mv " + finding.ShellQuote(from) + " " + finding.ShellQuote(to)
+func gitMove(from, to string) finding.Advice {
+	return finding.Command("git mv", from, to)
 }

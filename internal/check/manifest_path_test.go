@@ -55,7 +55,7 @@ func TestArtifactPath(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			got := tc.repo.check(t, "manifest-parse artifact-path duplicate-object artifact-secret stray-file")
 			wantFindings(t, tc.reason, tc.want, got)
-			if len(got) > 0 && !strings.Contains(got[0].Next, tc.says) {
+			if len(got) > 0 && !strings.Contains(got[0].Next.String(), tc.says) {
 				t.Errorf("%s: the next step names %q: %q", tc.reason, tc.says, got[0].Next)
 			}
 			if name == "LabelsOfOwner" && (len(got) != 1 || got[0].App != "web/web-artifacts") {

@@ -52,7 +52,7 @@ func TestArtifactSecret(t *testing.T) {
 				got = tc.repo.check(t, "artifact-secret")
 			}
 			wantFindings(t, tc.reason, tc.want, got)
-			if last := len(got) - 1; last >= 0 && !strings.Contains(got[last].Message+got[last].Next, tc.says) {
+			if last := len(got) - 1; last >= 0 && !strings.Contains(got[last].Message+got[last].Next.String(), tc.says) {
 				t.Errorf("%s: it says %q: %+v", tc.reason, tc.says, got[last])
 			}
 		})

@@ -18,7 +18,8 @@ func (r *run) checkOrphans(context.Context) error {
 		if !r.selected.touches(append(u.files(), layout.AppsFile, layout.SettingsFile, layout.AlertsFile, layout.DNSFile)...) {
 			continue
 		}
-		gone, next := "", "run kubectl apl reconcile, then kubectl apl remove "+u.id.String()
+		gone, next := "", "run "+finding.Command("kubectl apl reconcile")+", then "+
+			finding.Command("kubectl apl remove", u.id.String())
 		// An app counts as removed if the registry or the settings say so. The reconcile command reports conflicts.
 		registered := true
 		if r.in.Registry != nil {
@@ -43,7 +44,8 @@ func (r *run) checkOrphans(context.Context) error {
 		case u.application == nil && (installed || !registered) && !r.has(layout.ApplicationFile(u.id)):
 			r.found = append(r.found, finding.Finding{Rule: RuleOrphanValues, Severity: finding.Warning, App: u.id.String(),
 				File: u.valueFile(), Message: "no Application reads these values: " + layout.ApplicationFile(u.id) + " not found",
-				Next: "run kubectl apl migrate " + u.id.String() + " to create it; if the app is not live, run kubectl apl reconcile; or remove the values folder"})
+				Next: "run " + finding.Command("kubectl apl migrate", u.id.String()) + " to create it; if the app is not live, run " +
+					finding.Command("kubectl apl reconcile") + "; or remove the values folder"})
 		}
 	}
 	return nil

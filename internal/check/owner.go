@@ -81,7 +81,7 @@ func (r *run) reportDuplicates(group []*declared, message func(first, d *declare
 }
 
 // ownedTwice adds a path-owned-twice error for d, but only if d's file or one of the other given files is selected.
-func (r *run) ownedTwice(d *declared, at values.Path, message, next string, others ...string) {
+func (r *run) ownedTwice(d *declared, at values.Path, message string, next finding.Advice, others ...string) {
 	if _, excluded := r.in.Config.Excluded(d.id); excluded || !r.selected.touches(append(others, d.file)...) {
 		return
 	}

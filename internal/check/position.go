@@ -14,7 +14,7 @@ func (p position) compare(q position) int {
 	return cmp.Or(cmp.Compare(p.line, q.line), cmp.Compare(p.column, q.column))
 }
 
-func (p position) finding(rule string, severity finding.Severity, file, message, next string) finding.Finding {
+func (p position) finding(rule string, severity finding.Severity, file, message string, next finding.Advice) finding.Finding {
 	return finding.Finding{Rule: rule, Severity: severity, File: file, Line: p.line, Column: p.column,
 		Message: message, Next: next}
 }

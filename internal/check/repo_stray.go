@@ -50,7 +50,7 @@ func (r *run) stray(file File) []finding.Finding {
 	case strings.HasPrefix(name, "."):
 		f.Severity, f.Next = finding.Info, "remove it from git if it is an editor or system file"
 	case meant != "" && !r.has(meant):
-		f.Next = "did you mean " + meant + "?"
+		f.Next = finding.Prose("did you mean " + meant + "?")
 	case strings.HasPrefix(file.Path, layout.ValuesDir+"/"):
 		f.Next = "rename or remove it: apps read only <namespace>/<release>/values.managed.yaml and values.custom.yaml"
 	}

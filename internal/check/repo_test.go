@@ -76,7 +76,7 @@ func TestStrayFile(t *testing.T) {
 				want = []string{tc.severity + " stray-file " + tc.path + ":0:0"}
 			}
 			wantFindings(t, tc.reason, want, got)
-			if len(got) == 1 && !strings.Contains(got[0].Next, tc.says) {
+			if len(got) == 1 && !strings.Contains(got[0].Next.String(), tc.says) {
 				t.Errorf("%s: it says %q: %q", tc.reason, tc.says, got[0].Next)
 			}
 			if len(memoryRepo{tc.path: tc.text}.check(t, "stray-file", "env/other")) > 0 {

@@ -1,7 +1,6 @@
 package check
 
 import (
-	"fmt"
 	"strconv"
 	"strings"
 
@@ -31,17 +30,17 @@ func secretFindings(rule, file, scope string, above int, list []finding.Finding)
 }
 
 // secretAdvice returns the next step for a secret, including an exception that would accept it.
-func secretAdvice(f finding.Finding, scope string) string {
-	if f.Severity == finding.Info || f.Rule == secret.RuleUnscanned && !strings.Contains(f.Next, layout.ConfigFile) {
+func secretAdvice(f finding.Finding, scope string) finding.Advice {
+	if f.Severity == finding.Info || f.Rule == secret.RuleUnscanned && !strings.Contains(f.Next.String(), layout.ConfigFile) {
 		return f.Next
 	}
 	step := f.Next
-	if !strings.Contains(step, layout.ConfigFile) {
+	if !strings.Contains(step.String(), layout.ConfigFile) {
 		step += ", or accept the place under secrets: in " + layout.ConfigFile
 	}
 	place := f.Path
 	if place == "" { // the secret is in a comment
 		place = values.Path(nil).String()
 	}
-	return step + fmt.Sprintf(`: - {%s, path: %s, rule: %s, reason: "..."}`, scope, strconv.Quote(place), f.Rule)
+	return step + finding.Advicef(`: - {%s, path: %s, rule: %s, reason: "..."}`, scope, strconv.Quote(place), f.Rule)
 }

@@ -93,7 +93,7 @@ func (r *run) unknownApps(apps *settings.Apps) []finding.Finding {
 		}
 	}
 	var out []finding.Finding
-	add := func(severity finding.Severity, name string, path values.Path, message, next string) {
+	add := func(severity finding.Severity, name string, path values.Path, message string, next finding.Advice) {
 		_, line, column := apps.Position(name, path)
 		out = append(out, finding.Finding{Severity: severity, App: name, File: layout.AppsFile, Line: line, Column: column,
 			Path: slices.Concat(values.PathOf("apps", name), path).String(), Message: message, Next: next})
@@ -113,7 +113,7 @@ func (r *run) unknownApps(apps *settings.Apps) []finding.Finding {
 		case slices.Contains(former, name):
 			add(finding.Info, name, nil, message+": the platform dropped the app", "remove them")
 		case near != "" && !slices.Contains(names, near):
-			add(finding.Warning, name, nil, message, "did you mean "+near+"?")
+			add(finding.Warning, name, nil, message, finding.Prose("did you mean "+near+"?"))
 		default:
 			add(finding.Warning, name, nil, message, "remove them if the app is gone")
 		}
@@ -122,7 +122,7 @@ func (r *run) unknownApps(apps *settings.Apps) []finding.Finding {
 }
 
 // unknownFlags warns about keys that look like a misspelled flag, such as "enabled", if the flag itself is not set.
-func (r *run) unknownFlags(apps *settings.Apps, name string, add func(finding.Severity, string, values.Path, string, string)) {
+func (r *run) unknownFlags(apps *settings.Apps, name string, add func(finding.Severity, string, values.Path, string, finding.Advice)) {
 	flags := settings.Flags(name)
 	for _, flag := range flags {
 		if _, stated := apps.Lookup(name, flag); stated {
@@ -137,7 +137,7 @@ func (r *run) unknownFlags(apps *settings.Apps, name string, add func(finding.Se
 				continue
 			}
 			if phrase.Nearest(key, []string{last}) == last {
-				add(finding.Warning, name, at, fmt.Sprintf("unknown key; installation is controlled by %s", last), "did you mean "+last+"?")
+				add(finding.Warning, name, at, fmt.Sprintf("unknown key; installation is controlled by %s", last), finding.Prose("did you mean "+last+"?"))
 			}
 		}
 	}

@@ -26,7 +26,8 @@ func (r *run) leftover(apps *settings.Apps, text []byte, files []string) []findi
 		return nil
 	}
 	f := finding.Finding{Rule: RuleLeftover, Severity: finding.Info, File: left[0].Path, Message: layout.AppsDir + " still exists and matches " + layout.AppsFile,
-		Next: "once the platform reads " + layout.AppsFile + ", run kubectl apl settings migrate --remove-env-apps --platform-reads-apps-yaml"}
+		Next: "once the platform reads " + layout.AppsFile + ", run " +
+			finding.Command("kubectl apl settings migrate --remove-env-apps --platform-reads-apps-yaml")}
 	if len(compared.Differences) == 0 {
 		return []finding.Finding{f}
 	}
@@ -54,7 +55,7 @@ func (r *run) leftover(apps *settings.Apps, text []byte, files []string) []findi
 		return []finding.Finding{f}
 	}
 	f.Severity = finding.Warning
-	f.Next = "make them match, or choose one with kubectl apl settings migrate"
+	f.Next = "make them match, or choose one with " + finding.Command("kubectl apl settings migrate")
 	if compared.Edited {
 		f.Message += "; cannot tell which is newer"
 	} else {

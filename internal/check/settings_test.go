@@ -40,7 +40,7 @@ func TestAppsYAML(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			got := memoryRepo{appsPath: tc.text}.check(t, ours)
 			wantFindings(t, tc.reason, tc.want, got)
-			if len(got) > 0 && !strings.Contains(got[0].Next, tc.says) {
+			if len(got) > 0 && !strings.Contains(got[0].Next.String(), tc.says) {
 				t.Errorf("%s: it says %q: %q", tc.reason, tc.says, got[0].Next)
 			}
 		})

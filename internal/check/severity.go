@@ -14,7 +14,7 @@ func checkRuleIDs(c *config.Config) error {
 	for _, r := range Rules() {
 		known = append(known, r.ID)
 	}
-	return config.CheckRuleIDs(c, known, "valid rules: "+strings.Join(known, ", "))
+	return config.CheckRuleIDs(c, known, finding.Prose("valid rules: "+strings.Join(known, ", ")))
 }
 
 // withSeverities returns the findings with the configured severities, sorted and without duplicates.

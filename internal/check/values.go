@@ -130,7 +130,7 @@ func (c *valueCheck) edited(file string, text []byte) {
 	}
 	f := finding.Finding{File: file, Column: 1, Line: bytes.Count(text, []byte("\n")) - bytes.Count(body, []byte("\n")),
 		Message: "edited by hand: the content does not match its digest",
-		Next:    "put overrides in " + layout.CustomFile(c.unit.id) + ", then run kubectl apl reconcile"}
+		Next:    finding.Prose("put overrides in "+layout.CustomFile(c.unit.id)+", then run ") + finding.Command("kubectl apl reconcile")}
 	if f.Line == 0 {
 		f.Line, f.Message = 1, "the digest comment is missing from the managed file"
 	}
@@ -141,7 +141,7 @@ func (c *valueCheck) edited(file string, text []byte) {
 func (c *valueCheck) unreadable(file string, err error) {
 	f := valuesinput.Unreadable(err, "fix the file: Argo CD cannot render the app")
 	if file == layout.ManagedFile(c.unit.id) {
-		f.Next = "run kubectl apl reconcile: Argo CD cannot render the app"
+		f.Next = "run " + finding.Command("kubectl apl reconcile") + ": Argo CD cannot render the app"
 	}
 	c.add(RuleParse, finding.Error, f)
 }

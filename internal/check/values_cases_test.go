@@ -35,8 +35,8 @@ func hold(t *testing.T, reason string, want []said, got []finding.Finding) {
 			t.Errorf("%s: want %+v, got %+v", reason, w, f)
 		}
 		for _, part := range w.parts {
-			if !strings.Contains(f.Message+"; "+f.Next, part) {
-				t.Errorf("%s: %q says nothing of %q", reason, f.Message+"; "+f.Next, part)
+			if !strings.Contains(f.Message+"; "+f.Next.String(), part) {
+				t.Errorf("%s: %q says nothing of %q", reason, f.Message+"; "+f.Next.String(), part)
 			}
 		}
 	}

@@ -62,7 +62,8 @@ func (c *valueCheck) chart(ctx context.Context, managed, custom *values.Document
 func (c *valueCheck) dependencies(source argocd.Source) {
 	f, missing, caveat := c.atChart(source), c.loaded.Incomplete(), c.loaded.Caveat()
 	if caveat != "" {
-		f.Message, f.Next, _ = strings.Cut(caveat, "; ")
+		cause, next, _ := strings.Cut(caveat, "; ")
+		f.Message, f.Next = cause, finding.Prose(next)
 		c.add(ruleDependencies, finding.Warning, f)
 	}
 	if errors.Is(missing, chart.ErrUnfit) {

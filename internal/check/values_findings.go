@@ -22,7 +22,7 @@ type keyFindings struct {
 	count    int
 }
 
-func (l *keyFindings) addKey(at values.Path, message, next string) {
+func (l *keyFindings) addKey(at values.Path, message string, next finding.Advice) {
 	if l.count++; l.count <= maxListed {
 		f := finding.Finding{File: l.doc.Name, Path: l.check.run.safePath(at), Message: message, Next: next}
 		f.Line, f.Column = l.doc.Position(at)

@@ -174,7 +174,7 @@ func places(t testing.TB, list []finding.Finding) (out []where) {
 	t.Helper()
 	for _, f := range list {
 		out = append(out, where{f.Rule, f.File, f.Line, f.Column, f.Path})
-		if f.Message == "" || f.App != "shop/web" || f.Severity != finding.Info && f.Next == "" || strings.Contains(f.Message+f.Next, "%!") {
+		if f.Message == "" || f.App != "shop/web" || f.Severity != finding.Info && f.Next == "" || strings.Contains(f.Message+f.Next.String(), "%!") {
 			t.Errorf("a finding says of which app it is, what is wrong and what to do: %+v", f)
 		}
 	}

@@ -18,7 +18,7 @@ func TestUnknownKeys(t *testing.T) {
 			next = "check the name in the chart's values.yaml, or remove it"
 		}
 		return finding.Finding{Rule: check.RuleUnknownKey, Severity: finding.Warning, App: "shop/web", File: customFile, Line: line, Column: column, Path: path,
-			Message: "unknown key: not in the chart's defaults or schema", Next: next}
+			Message: "unknown key: not in the chart's defaults or schema", Next: finding.Prose(next)}
 	}
 	for name, tc := range map[string]struct {
 		reason string
@@ -71,7 +71,7 @@ func TestUnknownKeys(t *testing.T) {
 // TestShadowed holds what is said of keys that managed and custom both have.
 func TestShadowed(t *testing.T) {
 	note := func(line, column int, path, message, next string) finding.Finding {
-		return finding.Finding{Rule: check.RuleShadowed, Severity: finding.Info, App: "shop/web", File: customFile, Line: line, Column: column, Path: path, Message: message, Next: next}
+		return finding.Finding{Rule: check.RuleShadowed, Severity: finding.Info, App: "shop/web", File: customFile, Line: line, Column: column, Path: path, Message: message, Next: finding.Prose(next)}
 	}
 	at := func(line int) string {
 		return fmt.Sprintf(" the managed value (values.managed.yaml:%d)", headLines+line)

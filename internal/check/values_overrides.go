@@ -44,7 +44,7 @@ func (c *valueCheck) overrides(ctx context.Context, managed, custom *values.Docu
 		slices.SortStableFunc(found, func(a, b finding.Finding) int { return rank(a) - rank(b) })
 		found[maxListed] = finding.Finding{
 			Rule: found[maxListed].Rule, Severity: found[maxListed].Severity, App: c.unit.id.String(), File: custom.Name,
-			Message: finding.Count(len(found)-maxListed, "more override"), Next: "kubectl apl get --overrides " + c.unit.id.String(),
+			Message: finding.Count(len(found)-maxListed, "more override"), Next: finding.Command("kubectl apl get --overrides", c.unit.id.String()),
 		}
 		found = found[:maxListed+1]
 	}

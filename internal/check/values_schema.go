@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
@@ -150,7 +149,7 @@ func (j *schemaCheck) violation(v schema.Violation, top chart.Part, lowest int) 
 		j.check.refused[v.Path.String()] = true
 	}
 	if advice := j.advice(v, top, lowest); f.Next == "" || lowest >= 0 {
-		f.Next = strings.TrimPrefix(f.Next+"; "+advice, "; ")
+		f.Next = finding.JoinAdvice("; ", f.Next, finding.Prose(advice))
 	}
 	j.check.add(RuleSchema, finding.Error, f)
 }

@@ -57,7 +57,7 @@ func (s *shadow) maps(managed, custom map[string]any, at values.Path) {
 	}
 }
 
-func (s *shadow) report(at values.Path, key, message, next string) {
+func (s *shadow) report(at values.Path, key, message string, next finding.Advice) {
 	place := at.Key(key)
 	where := path.Base(s.managed.Name)
 	if line, _ := s.managed.Position(place); line > 0 {

@@ -197,7 +197,7 @@ func TestSecretSays(t *testing.T) {
 		t.Errorf("(-want +got)\n%s", diff)
 	}
 	// What it says to write is taken.
-	_, entry, _ := strings.Cut(list[0].Next, ".apl.yaml: ")
+	_, entry, _ := strings.Cut(list[0].Next.String(), ".apl.yaml: ")
 	r.config = "secrets:\n" + entry + "\n"
 	if list := r.run(t, check.Options{}, check.RuleSecret); len(list) != 1 || list[0].Severity != finding.Info {
 		t.Errorf("the entry accepts it: %+v", list)

@@ -35,7 +35,7 @@ func (l *keyFindings) types(tree map[string]any, at known, parent values.Path) {
 			l.types(m, below, path)
 		case defaultSetsType && !kubefields.BothQuantities(path, value, def) && !l.check.refused[path.String()]:
 			l.addKey(path, fmt.Sprintf("%s, but the chart's default is %s", got, want),
-				"use "+want+", unless the chart accepts both")
+				finding.Prose("use "+want+", unless the chart accepts both"))
 		}
 	}
 }

@@ -10,6 +10,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/discovery"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // ErrUnserved reports that the API server does not serve a kind.
@@ -51,7 +53,8 @@ func (c *Client) resourceOf(ctx context.Context, group, name string) (mapping, e
 	}
 	for gv := range found.failed { // the kind may be in a version whose discovery failed
 		if gv.Group == group {
-			return mapping{}, fmt.Errorf("find kind %s: its API group is unavailable; check kubectl get apiservices", kindName(group, name))
+			return mapping{}, finding.Errorf("find kind %s: its API group is unavailable; check %s",
+				kindName(group, name), finding.Command("kubectl get apiservices"))
 		}
 	}
 	return mapping{}, fmt.Errorf("find kind %s: %w", kindName(group, name), ErrUnserved)

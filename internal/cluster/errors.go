@@ -11,6 +11,9 @@ import (
 	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 var (
@@ -39,18 +42,15 @@ func (c call) String() string {
 }
 
 // canICommand returns the kubectl command that checks whether the request is allowed.
-func (c call) canICommand() string {
-	text := "kubectl auth can-i " + c.verb + " " + c.resource
-	if c.name != "" {
-		text = "kubectl auth can-i " + c.verb + " " + c.resource + "/" + c.name
-	}
+func (c call) canICommand() finding.Advice {
+	command := finding.Command("kubectl auth can-i", c.verb, phrase.Join("/", c.resource, c.name))
 	switch {
 	case c.namespace != "":
-		text += " -n " + c.namespace
+		return command.With("-n", c.namespace)
 	case c.name == "" && !strings.HasPrefix(c.resource, "/"):
-		text += " -A"
+		return command.With("-A")
 	}
-	return text
+	return command
 }
 
 // impersonationFlags returns the client's impersonation settings as kubectl flags.
@@ -80,7 +80,7 @@ func (c *Client) explain(ctx context.Context, what call, err error) error {
 	case ctx.Err() != nil && !errors.Is(context.Cause(ctx), errTooSlow):
 		return fmt.Errorf("%s: %w", what, context.Cause(ctx))
 	case apierrors.IsForbidden(err):
-		return fmt.Errorf("%s: %w: request access, then check with: %s%s", what, ErrForbidden, what.canICommand(), c.impersonationFlags())
+		return finding.Errorf("%s: %w: request access, then check with: %s%s", what, ErrForbidden, what.canICommand(), c.impersonationFlags())
 	case apierrors.IsUnauthorized(err):
 		return fmt.Errorf("%s: 401 Unauthorized; log in again, or use another --context", what)
 	case apierrors.IsNotFound(err) && what.name == "" && strings.HasSuffix(what.resource, ".argoproj.io"):
@@ -105,7 +105,8 @@ func (c *Client) explain(ctx context.Context, what call, err error) error {
 		return fmt.Errorf("%s: %w: %s: %w; check --context and that the cluster is up", what, ErrUnreachable, c.host, rootCause(err))
 	case errors.As(err, &status) && apierrors.IsUnexpectedServerError(err): // err only has a proxy's page or "unknown"
 		code := int(status.Status().Code)
-		return fmt.Errorf("%s: %s returned %d %s; retry, or check kubectl get --raw /readyz", what, c.host, code, http.StatusText(code))
+		return finding.Errorf("%s: %s returned %d %s; retry, or check %s",
+			what, c.host, code, http.StatusText(code), finding.Command("kubectl get --raw /readyz"))
 	}
 	return fmt.Errorf("%s: %w", what, err)
 }

@@ -6,6 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // A StepRunner changes a cluster one step at a time: read, decide, do one step, verify. It stores no progress, so an
@@ -71,8 +73,8 @@ func (r StepRunner[N]) Run(ctx context.Context) error {
 			return failed
 		}
 	}
-	return fmt.Errorf("%w; check its field managers: kubectl get %s -o yaml --show-managed-fields",
-		cmp.Or(failed, r.Unfinished, ErrChanged), r.Object)
+	return finding.Errorf("%w; check its field managers: %s",
+		cmp.Or(failed, r.Unfinished, ErrChanged), finding.Command("kubectl get "+r.Object+" -o yaml --show-managed-fields"))
 }
 
 // Sleep waits, unless ctx ends first.

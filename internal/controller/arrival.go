@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -92,7 +93,7 @@ func (c *controller) lagOf(ctx context.Context, t target, live *liveApp, root *a
 	reads := liveapps.ValuesBranch(live.Application)
 	if branch := c.progress.targets.branch; reads.Differs(branch) {
 		return controllerstatus.Lag{Reason: controllerstatus.RepoDiffers, Message: "it reads " + reads.String() + ", but the git Secret names " + branch.String(),
-			Next: "make Secret " + c.GitSecret.String() + " and the root app " + c.RootApp + " name the same values repo"}
+			Next: finding.Prose("make Secret " + c.GitSecret.String() + " and the root app " + c.RootApp + " name the same values repo")}
 	}
 	lag := controllerstatus.Lag{Synced: controllerstatus.SyncedOf(live.Application)}
 	switch branch := liveapps.RootBranch(root); {

@@ -54,7 +54,8 @@ func withManualMove(a migrate.App) []finding.Finding {
 	findings := slices.Clone(a.Findings)
 	for i, f := range findings {
 		if strings.HasPrefix(f.Rule, "secret-") {
-			findings[i].Next = "use a reference; or accept the value in " + layout.ConfigFile + ", and move the app yourself: kubectl apl migrate " + a.App + " --push"
+			findings[i].Next = "use a reference; or accept the value in " + layout.ConfigFile + ", and move the app yourself: " +
+				finding.Command("kubectl apl migrate", a.App, "--push")
 		}
 	}
 	return findings

@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // errOperatorWrote aborts a commit that may hold only part of the changes that apl-operator is making.
@@ -69,8 +70,8 @@ func (r *round) pauseFor(ctx context.Context, commit string) error {
 		return nil
 	}
 	if root := apps[r.RootApp]; root != nil && cannotCompare(root.Application) {
-		return fmt.Errorf("the root app %s cannot compare its folder, so apps would sync new values on their old chart; "+
-			"see why with kubectl describe %s", r.RootApp, cluster.KubectlArguments(argocd.Namespace, r.RootApp))
+		return finding.Errorf("the root app %s cannot compare its folder, so apps would sync new values on their old chart; see why with %s",
+			r.RootApp, finding.Command("kubectl describe "+cluster.KubectlArguments(argocd.Namespace, r.RootApp)))
 	}
 
 	r.pauser.mu.Lock()

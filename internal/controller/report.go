@@ -76,7 +76,7 @@ func (r *round) logCommit(written move.Written, message string) {
 // describe returns a finding's cause and fix on one line.
 func describe(f finding.Finding) string {
 	cause := phrase.Join(": ", cmp.Or(f.App, f.File), f.Path, f.Message)
-	return finding.OneLine(phrase.Join("; ", phrase.Cut(cause, maxText), phrase.Cut(f.Next, maxText))) + " (" + f.Rule + ")"
+	return finding.OneLine(phrase.Join("; ", phrase.Cut(cause, maxText), phrase.Cut(f.Next.String(), maxText))) + " (" + f.Rule + ")"
 }
 
 // report publishes a round's result as metrics, Events and state. It returns the round's error joined with its own.
@@ -191,7 +191,7 @@ func forState(findings []finding.Finding) []finding.Finding {
 		f := &findings[i]
 		f.Path = phrase.Cut(f.Path, maxText)
 		f.Message = phrase.Cut(f.Message, maxText)
-		f.Next = phrase.Cut(f.Next, maxText)
+		f.Next = f.Next.Reworded(phrase.Cut(f.Next.String(), maxText))
 	}
 	return findings
 }

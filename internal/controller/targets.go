@@ -43,9 +43,10 @@ func (r *round) hasValues(ctx context.Context, id app.ID) bool {
 // filesMissing describes an app that reads git, although git has no files for it. The controller does not write them
 // again: the custom values are only in the commits that were lost.
 func filesMissing(a *liveApp) controllerstatus.Lag {
-	next := "restore the commits that moved it, or roll it back: kubectl apl rollback " + a.id.String() + " --push"
+	next := "restore the commits that moved it, or roll it back: " + finding.Command("kubectl apl rollback", a.id.String(), "--push")
 	if deployed, ok := a.Deployed(); ok && deployed.Commit != "" {
-		next = "in a clone that has the last synced commit: git merge " + finding.ShellQuote(deployed.Commit) + " && git push"
+		next = "in a clone that has the last synced commit: " + finding.Command("git merge", deployed.Commit) + " && " +
+			finding.Command("git push")
 	}
 	return controllerstatus.Lag{Reason: controllerstatus.FilesMissing, Next: next, Message: "it reads git, but the branch has no files for it, as after a force push"}
 }

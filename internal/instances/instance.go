@@ -50,7 +50,7 @@ func CheckInstance(i *apps.ApplicationInstance) (p Problems) {
 // CheckRelease checks spec.release, if it is set. CheckInstance also runs this check.
 func CheckRelease(i *apps.ApplicationInstance) (p Problems) {
 	if r := i.Spec.Release; r != nil {
-		p.Refuse(r.Namespace != i.Namespace, "spec.release.namespace", "must be the instance's own namespace", "write "+i.Namespace)
+		p.Refuse(r.Namespace != i.Namespace, "spec.release.namespace", "must be the instance's own namespace", finding.Prose("write "+i.Namespace))
 		p.Refuse(app.ID{Namespace: "x", Release: r.Name}.Validate() != nil, "spec.release.name",
 			"not a valid Helm release name", "use up to 53 lower-case letters, digits and -")
 	}
@@ -66,7 +66,7 @@ func (p *Problems) checkChart(c *apps.Chart) {
 		p.Refuse(true, "spec.chart.sourceType", "unknown source type", "write oci or helm")
 	// Refuse glob characters, because an AppProject reads the URL as a pattern.
 	case err != nil || u.Host == "" || !slices.Contains(schemes, u.Scheme) || strings.ContainsAny(c.URL, `*?#{}[]\ `):
-		p.Refuse(true, "spec.chart.url", "not the URL of a repository", "write "+schemes[0]+"://HOST/PATH")
+		p.Refuse(true, "spec.chart.url", "not the URL of a repository", finding.Prose("write "+schemes[0]+"://HOST/PATH"))
 	default:
 		p.Refuse(u.User != nil, "spec.chart.url", "the URL holds credentials", "remove them")
 	}
@@ -132,7 +132,7 @@ func CheckInstanceUpdate(old, updated *apps.ApplicationInstance) (p Problems) {
 
 // checkChartName refuses another chart for a release that may be installed: Flux would uninstall it, and Argo CD would
 // prune each object that is named after the chart. A chart may move to another repository or folder.
-func (p *Problems) checkChartName(old *apps.ApplicationInstance, c *apps.Chart, next string) {
+func (p *Problems) checkChartName(old *apps.ApplicationInstance, c *apps.Chart, next finding.Advice) {
 	same := func(was *apps.Chart) bool { return was != nil && path.Base(was.Name) == path.Base(c.Name) }
 	if c == nil || old.Spec.Chart == nil || same(old.Spec.Chart) || same(old.Status.LastAppliedChart) {
 		return

@@ -100,9 +100,9 @@ func CheckOperation(o *ops.Operation) (params Parameters, p Problems) {
 		p.Refuse(true, "spec.type", "unknown type", "write RunCommand, Runbook, Migration, Backup, Restore or Upgrade")
 		return params, p
 	case o.Spec.Engine == "volsync":
-		p.Refuse(true, "spec.engine", "volsync is not supported", "use "+engine)
+		p.Refuse(true, "spec.engine", "volsync is not supported", finding.Prose("use "+engine))
 	default:
-		p.Refuse(o.Spec.Engine != engine, "spec.engine", "not the engine of a "+o.Spec.Type, "write "+engine)
+		p.Refuse(o.Spec.Engine != engine, "spec.engine", "not the engine of a "+o.Spec.Type, finding.Prose("write "+engine))
 	}
 	given := Tree(o.Spec.Parameters)
 	p.Refuse(given == nil && o.Spec.Parameters != nil, "spec.parameters", "wrong type", "write a map")
@@ -125,7 +125,7 @@ func CheckOperation(o *ops.Operation) (params Parameters, p Problems) {
 }
 
 func (p *Problems) checkParameters(o *ops.Operation, params Parameters) {
-	refuse := func(condition bool, name, message, next string) {
+	refuse := func(condition bool, name, message string, next finding.Advice) {
 		p.Refuse(condition, inParameters+name, message, next)
 	}
 	objectName := func(name, value string) {

@@ -24,12 +24,12 @@ const ruleInvalid = "instance-invalid"
 // Problems is a list of findings about one object. The Path of each finding names a field of that object.
 type Problems []finding.Finding
 
-func (p *Problems) add(severity finding.Severity, path, message, next string) {
+func (p *Problems) add(severity finding.Severity, path, message string, next finding.Advice) {
 	*p = append(*p, finding.Finding{Rule: ruleInvalid, Severity: severity, Path: path, Message: message, Next: next})
 }
 
 // Refuse adds an error if the condition holds.
-func (p *Problems) Refuse(condition bool, path, message, next string) {
+func (p *Problems) Refuse(condition bool, path, message string, next finding.Advice) {
 	if condition {
 		p.add(finding.Error, path, message, next)
 	}
@@ -39,7 +39,7 @@ func (p *Problems) Refuse(condition bool, path, message, next string) {
 func (p Problems) Lines(severity finding.Severity) (lines []string) {
 	for _, f := range p {
 		if f.Severity == severity {
-			lines = append(lines, phrase.Cut(finding.OneLine(f.Path+": "+phrase.Join("; ", f.Message, f.Next)), 400))
+			lines = append(lines, phrase.Cut(finding.OneLine(f.Path+": "+phrase.Join("; ", f.Message, f.Next.String())), 400))
 		}
 	}
 	return lines
@@ -61,7 +61,7 @@ func (p *Problems) decode(data []byte, prefix string, into any) (unknown []strin
 	strict, err := kjson.UnmarshalStrict(data, into, kjson.DisallowUnknownFields)
 	if m := wrongType.FindStringSubmatch(fmt.Sprint(err)); m != nil {
 		names := map[string]string{"string": "a string", "[]string": "a list of strings", "bool": "true or false", "int32": "an integer", "int64": "an integer"}
-		p.add(finding.Error, prefix+m[1], "wrong type", "write "+cmp.Or(names[m[2]], "a map"))
+		p.add(finding.Error, prefix+m[1], "wrong type", finding.Prose("write "+cmp.Or(names[m[2]], "a map")))
 	} else if err != nil {
 		p.add(finding.Error, strings.TrimSuffix(prefix, "."), "wrong type", "write a map")
 	}

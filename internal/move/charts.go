@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // BuiltInKubernetes is the Kubernetes version to render for without a cluster.
@@ -48,7 +49,7 @@ func (c *ChartCache) Chart(ctx context.Context, source chart.Source) (*chart.Cha
 }
 
 // NextForChart returns the next step for a chart that could not be loaded.
-func NextForChart(err error) string {
+func NextForChart(err error) finding.Advice {
 	switch {
 	case errors.Is(err, chart.ErrOffline):
 		return "pass --charts DIR, or --fetch"
@@ -62,4 +63,6 @@ func NextForChart(err error) string {
 
 // FetchCharts is the next step of a command that cannot work without charts. It fills the cache for all later commands. The
 // user's own command is not repeated with --fetch, because its arguments can hold a secret.
-const FetchCharts = "download the charts once: kubectl apl validate --fetch"
+func FetchCharts() finding.Advice {
+	return "download the charts once: " + finding.Command("kubectl apl validate --fetch")
+}

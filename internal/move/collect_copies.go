@@ -40,8 +40,8 @@ func copyName(id app.ID) string { return copyLabel + "." + id.Namespace + "." + 
 func ReadCopy(ctx context.Context, client *cluster.Client, id app.ID) (string, error) {
 	live, err := client.ConfigMap(ctx, submission.Namespace, copyName(id))
 	if errors.Is(err, cluster.ErrNotFound) {
-		return "", fmt.Errorf("the cluster has no copy of the custom file of %s; check the app's name, "+
-			"or ask a maintainer to migrate the app and run apl-controller or kubectl apl collect", id)
+		return "", finding.Errorf("the cluster has no copy of the custom file of %s; check the app's name, or ask a maintainer to migrate the app and run apl-controller or %s",
+			id, finding.Command("kubectl apl collect").ForOthers())
 	}
 	if err != nil {
 		return "", err

@@ -101,15 +101,16 @@ func forOwner(s collect.Submission) (list []finding.Finding) {
 		}
 		switch {
 		case f.Rule == collect.RuleConflict:
-			f.Next = "read the current file with kubectl apl submit " + s.App + " --current, redo your change in it, and submit that"
+			f.Next = "read the current file with " + finding.Command("kubectl apl submit", s.App, "--current") +
+				", redo your change in it, and submit that"
 		case f.Rule == collect.RuleNoApp:
 			f.Next = "check the app's name, or ask a maintainer whether the app was removed"
 		case f.Rule == collect.RuleExcluded, f.Rule == collect.RuleNotMoved, f.Rule == collect.RuleUnwritable, f.File == s.File:
-			f.Next = "ask a maintainer of the values repo to " + f.Next
+			f.Next = "ask a maintainer of the values repo to " + f.Next.ForOthers()
 		}
-		for _, text := range []*string{&f.Path, &f.Message, &f.Next} {
-			*text = admission.Cut(*text, maxFindingText)
-		}
+		f.Path = admission.Cut(f.Path, maxFindingText)
+		f.Message = admission.Cut(f.Message, maxFindingText)
+		f.Next = f.Next.Reworded(admission.Cut(f.Next.String(), maxFindingText))
 		f.App = ""
 		list = append(list, f)
 	}
@@ -128,8 +129,8 @@ func AwaitOutcome(ctx context.Context, client *cluster.Client, submitted *corev1
 		return outcome != nil, nil
 	})
 	if err == nil && !done {
-		err = fmt.Errorf("timed out after %s: neither apl-controller nor kubectl apl collect has taken the submission; "+
-			"ask a maintainer to check that one of them runs", timeout)
+		err = finding.Errorf("timed out after %s: neither apl-controller nor %s has taken the submission; ask a maintainer to check that one of them runs",
+			timeout, finding.Command("kubectl apl collect"))
 	}
 	if err != nil {
 		return nil, fmt.Errorf("%w; the submission stays in the cluster", err)

@@ -25,9 +25,8 @@ func (r *run) checkDestination(ctx context.Context, rootApp, name string) error 
 		return nil
 	}
 	if reads, hasMoved := r.movedFrom(ctx, rootApp, named); hasMoved {
-		git := "git -C " + finding.ShellQuote(r.repo.Root())
-		return fmt.Errorf("Argo CD now reads %s, but this clone's Application files name %s, so nothing was written; first run: %s", //nolint:staticcheck // It is a name.
-			reads, named, reads.SwitchCommand(git, named))
+		return finding.Errorf("Argo CD now reads %s, but this clone's Application files name %s, so nothing was written; first run: %s", //nolint:staticcheck // It is a name.
+			reads, named, reads.SwitchCommand(r.repo.Root(), named))
 	}
 	branch, pushed := argocd.ShortRevision(named.Revision), r.branch.Upstream.Branch
 	switch {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/status"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // maxClusters limits how many clusters are read, and have their Applications in memory, at once.
@@ -16,7 +17,7 @@ type ClusterStatus struct {
 	Context string         `json:"context"`
 	Status  *status.Report `json:"status,omitempty"`
 	Error   string         `json:"error,omitempty"`
-	Next    string         `json:"next"`
+	Next    finding.Advice `json:"next"`
 }
 
 // Fleet is the status of several clusters. Its JSON fields are public output.

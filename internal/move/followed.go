@@ -3,7 +3,6 @@ package move
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
@@ -14,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -114,7 +114,7 @@ func (g followGuard) check(ctx context.Context, id app.ID) {
 		isUnresolved := o.State == overridestate.Conflict && staysInConflict[o.Path.String()]
 		if isUnpushed && isUnresolved {
 			const format = "an unpushed commit sets %s of %s without the platform's latest change, so nothing was written or pushed; first: %s"
-			g.plan.Refusal = errors.Join(g.plan.Refusal, fmt.Errorf(format, detector.MaskPath(o.Path), id, o.Next))
+			g.plan.Refusal = errors.Join(g.plan.Refusal, finding.Errorf(format, detector.MaskPath(o.Path), id, o.Next))
 		}
 	}
 }

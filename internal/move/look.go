@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // Look reads the objects that a push has changed. It gets the state of the branch before the run.
@@ -17,7 +18,7 @@ type Look func(ctx context.Context, client *cluster.Client, repo *gitrepo.Repo, 
 // Seen is the result of a Look. Its texts have no secrets, and are "" if there is nothing to name.
 type Seen struct {
 	// Missing names the changed fields that the cluster does not have, and what to do.
-	Missing string
+	Missing finding.Advice
 	// Unconfirmed names the objects that were not read.
 	Unconfirmed string
 }
@@ -32,7 +33,7 @@ func (r *run) confirm(ctx context.Context, client *cluster.Client, look Look, wr
 			return waited
 		}
 		if seen, _ := look(ctx, client, r.repo, r.branch); seen.Missing != "" { // The wait has failed anyway.
-			return fmt.Errorf("%w; %s", waited, seen.Missing)
+			return finding.Errorf("%w; %s", waited, seen.Missing)
 		}
 		return waited
 	}
@@ -51,7 +52,7 @@ func (r *run) confirm(ctx context.Context, client *cluster.Client, look Look, wr
 	case err != nil:
 		return fmt.Errorf("read the changed objects: %w", err)
 	case !hasArrived:
-		return fmt.Errorf("the app shows Synced, but the cluster does not have the change: %s", seen.Missing)
+		return finding.Errorf("the app shows Synced, but the cluster does not have the change: %s", seen.Missing)
 	}
 	written.Unconfirmed = seen.Unconfirmed
 	return nil

@@ -46,7 +46,7 @@ func (m *migration) planHelmSetting(ctx context.Context, plan *migrate.Plan) err
 	case helmIn(text).Is4() != found.Is4():
 		plan.Findings = append(plan.Findings, finding.Finding{Rule: ruleHelmSetting, Severity: finding.Warning, File: layout.ConfigFile,
 			Message: fmt.Sprintf("other commands will not use Helm %s until %s has helm: %[1]s; %[3]v", found, layout.ConfigFile, obstacle),
-			Next:    fmt.Sprintf("write helm: %s in %s, and commit it", found, layout.ConfigFile)})
+			Next:    finding.Advicef("write helm: %s in %s, and commit it", found, layout.ConfigFile)})
 	}
 	return ctx.Err()
 }

@@ -65,7 +65,7 @@ type ReconcileResult struct {
 	// apps were not compared.
 	OperatorStopped bool
 	// Answers has a command for each override that would give a restored cluster an old setting.
-	Answers []string
+	Answers []finding.Advice
 	// MissingCharts holds the charts for want of which apps are held.
 	MissingCharts []chart.Source
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 const (
@@ -125,7 +126,8 @@ func (p *pushPauser) finish(ctx context.Context, pushed *gitrepo.Pushed) {
 		return len(waiting) == 0, nil
 	})
 	if early := p.release(ctx, waiting, nil); len(early) > 0 {
-		p.Warn("%s %s: the root app %s has not applied their files yet; see kubectl apl status", phrase.List(early, 3), mixedSync, p.rootApp)
+		p.Warn("%s %s: the root app %s has not applied their files yet; see %s",
+			phrase.List(early, 3), mixedSync, p.rootApp, finding.Command("kubectl apl status"))
 	}
 }
 

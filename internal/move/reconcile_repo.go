@@ -20,7 +20,7 @@ func (in *planInput) findValuesRepo(apps []*argocd.Application, request Reconcil
 	if !found {
 		return
 	}
-	warn := func(message, next string) {
+	warn := func(message string, next finding.Advice) {
 		in.findings = append(in.findings, finding.Finding{Rule: argocd.RuleRepoDiffers, Severity: finding.Warning,
 			Message: "the Application files keep their values repo: the root app " + name + " syncs " + root.String() + ", " + message, Next: next})
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -88,7 +89,7 @@ func (r *reviewer) removalsOf(ctx context.Context, id app.ID, commit string) (li
 func (r *reviewer) notRendered(cause error) error {
 	err := fmt.Errorf("its removed keys may still be in the cluster: %w", cause)
 	if errors.Is(cause, chart.ErrOffline) && !r.controller {
-		return fmt.Errorf("%w; %s", err, NextForChart(cause))
+		return finding.Errorf("%w; %s", err, NextForChart(cause))
 	}
 	return err
 }

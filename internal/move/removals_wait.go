@@ -9,10 +9,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/livefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // HandOverCommand hands the removals of all apps over to Argo CD, and waits until they have left the cluster.
-const HandOverCommand = "kubectl apl reconcile --push --wait"
+func HandOverCommand() finding.Advice {
+	return finding.Command("kubectl apl reconcile --push --wait")
+}
 
 // handOverBeforePush lets one sync apply a removal together with the rest of its commit, so that pods which the commit
 // restarts do not read a removed key. A failure is no obstacle to the push, and the wait reports it.
@@ -74,23 +77,23 @@ func (r *run) awaitLeaving(
 // by hand for what Argo CD is going to remove, as after a sync window.
 func endOfWait(waited, notHanded error, remaining livefields.Remaining) error {
 	stuck, leaving := remaining.Stuck, remaining.Leaving
-	var cause string
+	var cause finding.Advice
 	switch {
 	case stuck.Cause() != "":
-		cause = stuck.Cause() + "; run " + stuck.Command()
+		cause = finding.Advicef("%s; run %s", stuck.Cause(), stuck.Command())
 	case leaving.Cause() == "":
 		return waited
 	case notHanded != nil:
-		cause = fmt.Sprintf("%s; %v; once that is solved, run %s", leaving.Cause(), notHanded, HandOverCommand)
+		cause = finding.Advicef("%s; %v; once that is solved, run %s", leaving.Cause(), notHanded, HandOverCommand())
 	case waited != nil:
 		return waited
 	default:
-		cause = leaving.Cause() + "; Argo CD has not removed it, so run " + leaving.Command()
+		cause = finding.Advicef("%s; Argo CD has not removed it, so run %s", leaving.Cause(), leaving.Command())
 	}
 	if waited != nil {
-		return keptError{fmt.Errorf("%w; %s", waited, cause)}
+		return keptError{finding.Errorf("%w; %s", waited, cause)}
 	}
-	return keptError{errors.New(cause)}
+	return keptError{finding.Errorf("%s", cause)}
 }
 
 // keptError ends a wait with the names of leftovers, and a command that removes them.

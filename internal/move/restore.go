@@ -74,7 +74,7 @@ func (r *run) chooseValuesRepo(ctx context.Context, in *planInput, request Recon
 
 // checkRestore adds to a plan what a new cluster would get wrong. An app that would get its old settings is an error.
 // It returns the commands that answer the errors about overrides.
-func (r *run) checkRestore(ctx context.Context, in planInput, plan *reconcile.Plan, review *reviewer) (answers []string, err error) {
+func (r *run) checkRestore(ctx context.Context, in planInput, plan *reconcile.Plan, review *reviewer) (answers []finding.Advice, err error) {
 	changes := plan.Changes()
 	for i := range plan.Apps {
 		a := &plan.Apps[i]

@@ -63,7 +63,7 @@ func (r *reviewer) lateOverrides(ctx context.Context, c change) (found []finding
 
 	masker := mask.New(secret.New(), c.after.custom.Values)
 	var named []values.Path
-	warn := func(key values.Path, object manifest.ID, effect, next string) {
+	warn := func(key values.Path, object manifest.ID, effect string, next finding.Advice) {
 		f := finding.Finding{Rule: ruleRestoreFixed, Severity: finding.Warning, File: c.after.custom.Name, Path: masker.PathText(key),
 			Message: masker.Hide(object.Kind+" "+object.Name) + " is created without this override, " + effect, Next: next}
 		f.Line, f.Column = c.after.custom.Position(key)
@@ -75,7 +75,7 @@ func (r *reviewer) lateOverrides(ctx context.Context, c change) (found []finding
 	const viaSettings = "set it in the platform's settings too"
 	for _, p := range result.Problems {
 		if p.Type == dryrun.Immutable {
-			warn(p.Key, p.Object, "and cannot get it later", viaSettings+"; or afterwards, "+dryrun.Recreate(p.Object))
+			warn(p.Key, p.Object, "and cannot get it later", finding.Prose(viaSettings+"; or afterwards, "+dryrun.Recreate(p.Object)))
 		}
 	}
 	for _, leaf := range values.Leaves(c.after.custom.Values, nil) {

@@ -2,7 +2,6 @@ package move
 
 import (
 	"context"
-	"fmt"
 	"regexp"
 	"slices"
 
@@ -24,7 +23,7 @@ var word = regexp.MustCompile(`[[:alnum:]]{3,}`)
 // error to planned.Findings for each, and returns the commands that fix them.
 //
 // The plan is written despite these errors. The user can only resolve them once the new managed values are in git.
-func (r *run) checkOldOverrides(ctx context.Context, planned *reconcile.App, changes []gitrepo.Change, major helmversion.Major) (commands []string) {
+func (r *run) checkOldOverrides(ctx context.Context, planned *reconcile.App, changes []gitrepo.Change, major helmversion.Major) (commands []finding.Advice) {
 	id, _ := app.Parse(planned.App) // A plan has only valid IDs.
 	read := readFile(r.repo.HeadFile)
 	if r.write.NoCommit {
@@ -45,11 +44,11 @@ func (r *run) checkOldOverrides(ctx context.Context, planned *reconcile.App, cha
 		if canFollow(ctx, a, o) {
 			flag, afterwards = "--follow", ""
 		}
-		command := fmt.Sprintf("kubectl apl values %s %s %s --write", id, flag, finding.ShellQuote(key))
+		command := finding.Command("kubectl apl values", id.String(), flag, key, "--write")
 		commands = append(commands, command)
 
 		f := finding.Finding{Rule: ruleRestoreStale, Severity: finding.Error, App: planned.App, File: a.Custom.Name, Path: key,
-			Message: "the new cluster would get the old setting: " + o.Why, Next: command + afterwards + "; or --keep if the value is meant"}
+			Message: "the new cluster would get the old setting: " + o.Why, Next: command + finding.Prose(afterwards) + "; or --keep if the value is meant"}
 		f.Line, f.Column = a.Custom.Position(o.Path)
 		// The new finding replaces the more general ones about this key.
 		planned.Findings = slices.DeleteFunc(planned.Findings, func(other finding.Finding) bool {

@@ -6,7 +6,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/rules"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -25,7 +24,7 @@ func (r *reviewer) decide(c change, found reviewed) []finding.Finding {
 			r.explain(f, c)
 		case answer == decision.Ask && !isLowered:
 			f.Severity = finding.Error
-			f.Next = phrase.Join("; or ", f.Next, r.stepToAccept(c))
+			f.Next = finding.JoinAdvice("; or ", f.Next, r.stepToAccept(c))
 		case f.Rule == decision.RuleUnchecked && !writer.HasOverrides:
 			f.Severity = finding.Info
 		}
@@ -39,19 +38,19 @@ func (r *reviewer) explain(f *finding.Finding, c change) {
 		return
 	}
 	f.Message = "the custom values fail the chart at " + c.after.source.TargetRevision + ": " + f.Message
-	f.Next = "edit " + c.after.custom.Name + ": " + f.Next
+	f.Next = finding.Prose("edit "+c.after.custom.Name+": ") + f.Next
 }
 
 // stepToAccept returns the advice with which a person lets a held change through.
-func (r *reviewer) stepToAccept(c change) string {
+func (r *reviewer) stepToAccept(c change) finding.Advice {
 	flag := "--accept-risks=" + c.id.String()
 	switch {
 	case r.submitted: // The submitter reads this too.
-		return "a maintainer can take it all the same: kubectl apl collect " + flag + pushFlag(r.write)
+		return "a maintainer can take it all the same: " + finding.Command("kubectl apl collect "+flag+pushFlag(r.write))
 	case r.controller:
-		return "take it all the same: kubectl apl reconcile " + flag + pushFlag(r.write)
+		return "take it all the same: " + finding.Command("kubectl apl reconcile "+flag+pushFlag(r.write))
 	}
-	return "to take it all the same, add " + flag
+	return finding.Prose("to take it all the same, add " + flag)
 }
 
 func pushFlag(write Write) string {

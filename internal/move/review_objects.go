@@ -119,7 +119,8 @@ func (r *reviewer) blameRemovals(ctx context.Context, c change, loaded *chart.Ch
 		if f := &found[i]; failsSync(*f) {
 			f.Severity = finding.Error
 			f.File = settings.OverridesFile(c.id)
-			f.Next = "the chart needs a key that is removed; kubectl apl get --overrides " + c.id.String() + " lists those, and --unset restores one"
+			f.Next = "the chart needs a key that is removed; " + finding.Command("kubectl apl get --overrides", c.id.String()) +
+				" lists those, and --unset restores one"
 		}
 	}
 }
@@ -166,7 +167,8 @@ func (r *reviewer) problems(c change, result cause.Result, hasEarlierState bool)
 	}
 	for _, f := range result.Findings(doubtful, detector) {
 		f.Severity = finding.Warning
-		f.Next = "the app fails to sync already, so the cluster may have another value than git; see kubectl apl status"
+		f.Next = "the app fails to sync already, so the cluster may have another value than git; see " +
+			finding.Command("kubectl apl status")
 		found.others = append(found.others, f)
 	}
 	return found

@@ -69,7 +69,7 @@ type publication struct {
 	managed bool            // true if Objects includes managed values, which replace the published ones
 }
 
-func (p *publication) add(severity finding.Severity, rule, app, message, next string) {
+func (p *publication) add(severity finding.Severity, rule, app, message string, next finding.Advice) {
 	p.Findings = append(p.Findings, finding.Finding{Rule: rule, Severity: severity, App: app, Message: message, Next: next})
 }
 

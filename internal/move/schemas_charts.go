@@ -81,7 +81,8 @@ func (p *publication) readCharts(ctx context.Context, charts *ChartCache, wanted
 		if err != nil {
 			p.kept = append(p.kept, key)
 			for _, name := range w.apps {
-				p.add(finding.Error, ruleNotPublishable, name, err.Error(), "make the chart smaller, or leave the app to kubectl apl validate in CI")
+				p.add(finding.Error, ruleNotPublishable, name, err.Error(), "make the chart smaller, or leave the app to "+
+					finding.Command("kubectl apl validate")+" in CI")
 			}
 			continue
 		}

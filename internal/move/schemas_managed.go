@@ -129,12 +129,12 @@ func (p *publication) managedOf(scanner *scan.Scanner, at layout.Values, text []
 	}
 	body, _, intact := valuefile.ReadManaged(text)
 	if !intact {
-		p.refuse(id.String(), file, ruleManagedEdited, "edited by hand, so not published", "run kubectl apl reconcile")
+		p.refuse(id.String(), file, ruleManagedEdited, "edited by hand, so not published", "run "+finding.Command("kubectl apl reconcile"))
 		return catalog.Managed{}, false
 	}
 	doc, err := values.Parse(file, text) // the scan needs the header
 	if err != nil {
-		p.refuse(id.String(), file, ruleManagedUnread, err.Error(), "run kubectl apl reconcile")
+		p.refuse(id.String(), file, ruleManagedUnread, err.Error(), "run "+finding.Command("kubectl apl reconcile"))
 		return catalog.Managed{}, false
 	}
 	secrets := secretsIn(scanner, id, file, doc)
@@ -147,6 +147,6 @@ func secretsIn(scanner *scan.Scanner, id app.ID, file string, doc *values.Docume
 	return slices.DeleteFunc(scanner.Values(id, file, doc, 0), func(f finding.Finding) bool { return f.Severity != finding.Error })
 }
 
-func (p *publication) refuse(app, file, rule, message, next string) {
+func (p *publication) refuse(app, file, rule, message string, next finding.Advice) {
 	p.Findings = append(p.Findings, finding.Finding{Rule: rule, Severity: finding.Error, App: app, File: file, Message: message, Next: next})
 }

@@ -95,7 +95,7 @@ func addRemaining(report *status.Report, entry *status.App, remaining livefields
 		entry.Why = phrase.Join("; ", entry.Why, stuck)
 		if remaining.NeedsHandOver {
 			entry.Why += "; " + leaving
-			entry.Next = HandOverCommand
+			entry.Next = HandOverCommand()
 		}
 		return
 	}
@@ -108,5 +108,5 @@ func addRemaining(report *status.Report, entry *status.App, remaining livefields
 	entry.Waits = true
 	entry.Reason = reasonFieldsKept
 	entry.Why = cmp.Or(stuck, leaving)
-	entry.Next = cmp.Or(remaining.Stuck.Command(), HandOverCommand)
+	entry.Next = cmp.Or(remaining.Stuck.Command(), HandOverCommand())
 }

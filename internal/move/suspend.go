@@ -3,13 +3,13 @@ package move
 import (
 	"context"
 	"errors"
-	"fmt"
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // SuspendResult is the output of SuspendController.
@@ -50,8 +50,8 @@ func SuspendController(ctx context.Context, deps Deps, timeout time.Duration) (S
 	}
 	released, err := pause.Apps{Cluster: client, Namespace: argocd.Namespace}.Release(ctx, paused, nil)
 	if err == nil && !idle {
-		err = fmt.Errorf("apl-controller has not confirmed the suspension after %s, and may still commit; "+
-			"check that it is as new as this plugin: kubectl logs deployment/%s -n %s", timeout, controllerstatus.Name, controller.Namespace)
+		err = finding.Errorf("apl-controller has not confirmed the suspension after %s, and may still commit; check that it is as new as this plugin: %s",
+			timeout, finding.Command("kubectl logs", "deployment/"+controllerstatus.Name, "-n", controller.Namespace))
 	}
 	return SuspendResult{Namespace: controller.Namespace, Released: len(released)}, err
 }

@@ -98,8 +98,8 @@ func ResumeApp(ctx context.Context, deps Deps, request ResumeRequest) (ResumeRes
 	if _, moved := live.InNewForm(); result.WasSuspended && moved && !live.Deleting() {
 		push := synced.Push{Cluster: client, Namespace: deps.Namespace, RootApp: request.RootApp}
 		if err := synced.AwaitApplied(ctx, push, live.Name(), request.Timeout, deps.Progress); err != nil {
-			return result, fmt.Errorf("%s stays suspended, as it could sync new values on its old chart: %w; to resume it anyway: kubectl annotate %s %s- %s-",
-				id, err, cluster.KubectlArguments(deps.Namespace, live.Name()), argocd.SkipReconcile, argocd.Suspended)
+			return result, finding.Errorf("%s stays suspended, as it could sync new values on its old chart: %w; to resume it anyway: %s",
+				id, err, finding.Command("kubectl annotate "+cluster.KubectlArguments(deps.Namespace, live.Name()), argocd.SkipReconcile+"-", argocd.Suspended+"-"))
 		}
 		live, err = client.Application(ctx, deps.Namespace, live.Name())
 		if err != nil {

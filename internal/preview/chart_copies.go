@@ -94,7 +94,7 @@ func staleCopiesIn(n *graph.Node, folder string, subcharts []chart.Part) (found 
 			line, _ := doc.Position(values.PathOf("dependencies").Index(i).Key("version"))
 			found = append(found, finding.Finding{
 				Rule: ruleDependencies, Severity: finding.Warning, File: file, Line: line, Message: message,
-				Next: "run helm dependency update " + finding.ShellQuote(folder) + ", and commit the new copy in place of the old one",
+				Next: finding.Prose("run helm dependency update " + finding.ShellQuote(folder) + ", and commit the new copy in place of the old one"),
 			})
 		}
 		if len(found) > 0 {

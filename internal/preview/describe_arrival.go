@@ -51,7 +51,7 @@ func (c *description) noteUnapplied() {
 	c.Findings = append(c.Findings, finding.Finding{
 		Rule: syncrisk.RuleUnapplied, Severity: finding.Info, App: c.Name, File: root.After.File, Line: root.After.Line,
 		Message: "no known app applies this file, so a push alone may change nothing",
-		Next:    "run kubectl apply -f " + finding.ShellQuote(root.After.File) + ", or pass -f with the app that applies it",
+		Next:    "run " + finding.Command("kubectl apply -f", root.After.File) + ", or pass -f with the app that applies it",
 	})
 }
 

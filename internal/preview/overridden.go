@@ -199,6 +199,6 @@ func (c *description) overriddenFinding(edit rendered.Overridden) finding.Findin
 		winner = fmt.Sprintf("%s:%d", winner, edit.Winner.Line)
 	}
 	f.Message = subject + " has no effect: " + phrase.Join(" in ", edit.Winner.Field, winner) + " overrides it"
-	f.Next = "change it in " + edit.Winner.File + ", or remove it there"
+	f.Next = finding.Prose("change it in " + edit.Winner.File + ", or remove it there")
 	return f
 }

@@ -47,7 +47,7 @@ func (c *description) describeRelations(synced syncrisk.Assessment) {
 		f.App = c.Name
 		f.Path = found.PathText(note.At)
 		f.Message = found.Hide(f.Message)
-		f.Next = found.Hide(f.Next)
+		f.Next = f.Next.Map(found.Hide)
 		c.subjects[len(c.Findings)] = Subject{Object: note.Tree, Field: note.At}
 		c.Findings = append(c.Findings, f)
 	}
@@ -70,7 +70,7 @@ func (c *description) noteAnswer(subject string, answer dryrun.Answer, trees ...
 		c.Findings = append(c.Findings, f)
 	}
 	for _, p := range answer.Dropped[:min(len(answer.Dropped), syncrisk.MaxReasons)] {
-		note(finding.Finding{Rule: dryrun.RuleDropped, Severity: finding.Warning, Message: dryrun.DropsField, Next: found.Hide(p.Next)}, p)
+		note(finding.Finding{Rule: dryrun.RuleDropped, Severity: finding.Warning, Message: dryrun.DropsField, Next: p.Next.Map(found.Hide)}, p)
 	}
 	for _, p := range answer.Suspect[:min(len(answer.Suspect), syncrisk.MaxReasons)] {
 		f := finding.Finding{Severity: finding.Warning, Message: p.Message, Next: p.Next}

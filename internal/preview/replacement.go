@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // describeReplacements gives the objects whose immutable fields change their steps, or else the cost of replacing them.
@@ -38,7 +39,7 @@ func (c *description) showSecret(steps syncrisk.Steps, objects []syncrisk.Object
 			continue
 		}
 		found := c.mask.For(o.Before, o.After)
-		hasSecret := func(command string) bool { return found.Hide(command) != command }
+		hasSecret := func(command finding.Advice) bool { return found.Hide(command.String()) != command.String() }
 		if c.mask.ID(o.ID) != o.ID || slices.ContainsFunc(commands, hasSecret) {
 			return true
 		}

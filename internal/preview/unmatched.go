@@ -53,7 +53,7 @@ func (c *description) unmatchedEntries(ctx context.Context, side rendered.Side) 
 				continue
 			}
 			message, next := describeUnmatched(entry)
-			f.Message, f.Next = c.mask.Hide(message), c.mask.Hide(next)
+			f.Message, f.Next = c.mask.Hide(message), finding.Prose(c.mask.Hide(next))
 			found = append(found, f)
 		}
 	}

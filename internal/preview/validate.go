@@ -225,7 +225,7 @@ func (v *Validation) add(ctx context.Context, a result.App, c *description, sele
 			f.File, f.Line = a.File, a.Line
 		}
 		if isAssumed && c.Pair.Root().StandsFor == nil && f.Severity == finding.Error {
-			f.Next = cmp.Or(f.Next, "correct it") + "; " + result.IgnoreAdvice(c.Pair.Root().Name())
+			f.Next = cmp.Or(f.Next, "correct it") + "; " + finding.Prose(result.IgnoreAdvice(c.Pair.Root().Name()))
 		}
 	}
 	v.Entries = append(v.Entries, entry)
@@ -283,11 +283,11 @@ func (c *description) findingsWithSubjects(ctx context.Context, a result.App) (f
 
 func notChecked(a result.App, mayLackCharts bool) finding.Finding {
 	cause, next, _ := strings.Cut(a.Reason, "; ")
-	f := finding.Finding{Rule: ruleUnchecked, Severity: finding.Warning, Message: "not checked: " + cause, Next: next}
+	f := finding.Finding{Rule: ruleUnchecked, Severity: finding.Warning, Message: "not checked: " + cause, Next: finding.Prose(next)}
 	if a.Cause == result.CauseUnavailable && !mayLackCharts {
 		f.Rule = ruleUnavailable
 		f.Severity = finding.Error
-		f.Next = phrase.Join(", or ", next, "pass only --skip-charts to check the other apps")
+		f.Next = finding.JoinAdvice(", or ", f.Next, "pass only --skip-charts to check the other apps")
 	}
 	return f
 }

@@ -1,16 +1,16 @@
 package report
 
-import "slices"
-
-// adviceHeader is the header of a table's column that holds advice.
-const adviceHeader = "NEXT"
+import "github.com/kubectl-apl/kubectl-apl/pkg/finding"
 
 // Answer is a problem that has no rule, with the advice that ends it.
-type Answer struct{ Problem, Fix string }
+type Answer struct {
+	Problem string
+	Fix     finding.Advice
+}
 
 // EditAdvice replaces each piece of advice in the report: steps, fixes and commands. Messages, values and diffs stay as
 // they are, since they can quote what the user has written.
-func (r *Report) EditAdvice(edit func(string) string) {
+func (r *Report) EditAdvice(edit func(finding.Advice) finding.Advice) {
 	editEach(r.Next, edit)
 	editEach(r.Undo, edit)
 	r.Preface.editAdvice(edit)
@@ -20,7 +20,7 @@ func (r *Report) EditAdvice(edit func(string) string) {
 }
 
 // editAdvice replaces each piece of advice in the group and its subgroups, in place.
-func (g Group) editAdvice(edit func(string) string) {
+func (g Group) editAdvice(edit func(finding.Advice) finding.Advice) {
 	editEach(g.Commands, edit)
 	editEach(g.Undo, edit)
 	for i, f := range g.Findings {
@@ -29,26 +29,22 @@ func (g Group) editAdvice(edit func(string) string) {
 	for i, answer := range g.Answers {
 		g.Answers[i].Fix = edit(answer.Fix)
 	}
-	if column := slices.Index(g.Header, adviceHeader); column >= 0 {
-		for _, row := range g.Rows {
-			row[column] = edit(row[column])
-		}
+	editEach(g.RowAdvice, edit)
+	for i, advice := range g.RowAdvice {
+		g.Rows[i][len(g.Rows[i])-1] = advice.String()
 	}
 	for _, subgroup := range g.Groups {
 		subgroup.editAdvice(edit)
 	}
 }
 
-func editEach(texts []string, edit func(string) string) {
+func editEach(texts []finding.Advice, edit func(finding.Advice) finding.Advice) {
 	for i, text := range texts {
 		texts[i] = edit(text)
 	}
 }
 
-// adviceLines returns the lines in which a piece of advice is shown.
-func (r *Report) adviceLines(advice string) []string {
-	if r.SplitAdvice == nil {
-		return []string{advice}
-	}
-	return r.SplitAdvice(advice)
+// adviceLines returns the lines in which a piece of advice is shown, so that no prose follows a command.
+func adviceLines(advice finding.Advice) []string {
+	return advice.Lines(func(finding.Step) bool { return true })
 }

@@ -24,7 +24,7 @@ type cause struct {
 	Message  string
 	Places   []place
 	More     int // places that are not listed
-	Fixes    []string
+	Fixes    []finding.Advice
 }
 
 // place is one occurrence of a cause. The field What holds the path or message, if they differ between occurrences.
@@ -96,7 +96,7 @@ func newCause(same []finding.Finding, limit int) cause {
 	}
 	c.More = max(len(c.Places)-limit, 0)
 	c.Places = c.Places[:min(len(c.Places), limit)]
-	c.Fixes = Distinct(same[:min(len(same), limit)], func(f finding.Finding) string { return f.Next })
+	c.Fixes = Distinct(same[:min(len(same), limit)], func(f finding.Finding) finding.Advice { return f.Next })
 	return c
 }
 

@@ -13,7 +13,7 @@ func findingText(f finding.Finding) string {
 		text = f.Path + ": " + text
 	}
 	if f.Next != "" {
-		text += "\nNext: " + f.Next
+		text += "\nNext: " + f.Next.String()
 	}
 	return finding.Visible(text)
 }

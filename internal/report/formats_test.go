@@ -93,7 +93,7 @@ func hostileReport() *rapid.Generator[*finding.Report] {
 			list = append(list, finding.Finding{
 				Rule: text.Draw(t, "rule"), Severity: rapid.SampledFrom([]finding.Severity{finding.Error, finding.Warning, finding.Info, ""}).Draw(t, "severity"),
 				App: text.Draw(t, "app"), File: text.Draw(t, "file"), Line: rapid.IntRange(-1, 3).Draw(t, "line"), Column: rapid.IntRange(-1, 3).Draw(t, "column"),
-				Path: text.Draw(t, "path"), Message: text.Draw(t, "message"), Next: text.Draw(t, "next"),
+				Path: text.Draw(t, "path"), Message: text.Draw(t, "message"), Next: finding.Prose(text.Draw(t, "next")),
 			})
 		}
 		return finding.NewReport(run, list)
@@ -121,7 +121,7 @@ func fuzz(f *testing.F, format string) {
 	f.Add("r\n", "a::b", "a,b=%0A:\xff", 1, 0, "](x)", "<b>&\x00\r\n", "\u202e", "info")
 	formats := formats()
 	f.Fuzz(func(t *testing.T, rule, app, file string, line, column int, path, message, next, severity string) {
-		a := finding.Finding{Rule: rule, Severity: finding.Severity(severity), App: app, File: file, Line: line, Column: column, Path: path, Message: message, Next: next}
+		a := finding.Finding{Rule: rule, Severity: finding.Severity(severity), App: app, File: file, Line: line, Column: column, Path: path, Message: message, Next: finding.Prose(next)}
 		b := a
 		b.App, b.Message, b.Severity = "", next, finding.Warning
 		r := finding.NewReport(finding.Run{Version: path, Rules: []finding.Rule{{ID: rule, Summary: message}}, Checked: []finding.Unit{{App: app, File: file}}},

@@ -26,7 +26,7 @@ func HTML(r *Report) (string, error) {
 		"tone":   tone,
 		"diff":   diffTone,
 		"causes": func(g Group) []cause { return causes(g.Findings, math.MaxInt) },
-		"lines":  r.adviceLines,
+		"lines":  adviceLines,
 		"script": func() template.JS { return template.JS(source) },
 		"digest": func() string { return base64.StdEncoding.EncodeToString(digest[:]) },
 	}).Parse(page)

@@ -240,7 +240,7 @@ func (m *markdown) cause(r *Report, c cause) {
 	}
 	for _, fix := range c.Fixes {
 		var lines []string
-		for _, line := range r.adviceLines(fix) {
+		for _, line := range adviceLines(fix) {
 			lines = append(lines, prose(line))
 		}
 		const lineBreak = "  \n    " // Two spaces break the line, and the indent keeps the next line in the item.

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"unicode/utf16"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // However many apps a preface has, the comment fits, and the verdict and the steps stay in it.
@@ -15,7 +17,7 @@ func TestPrefaceLeavesRoom(t *testing.T) {
 	}
 	got := Markdown(&Report{
 		Preface: Group{Title: "Moving", Rows: [][]string{{"blocked", "docs/wiki"}}, Groups: many},
-		Verdict: "1 blocked", Groups: append([]Group{{Title: "STEPS"}}, many...), Next: []string{"fix it"},
+		Verdict: "1 blocked", Groups: append([]Group{{Title: "STEPS"}}, many...), Next: []finding.Advice{"fix it"},
 	})
 	if size := len(utf16.Encode([]rune(got))); size > 65536 {
 		t.Errorf("the comment has %d characters, more than GitHub takes", size)

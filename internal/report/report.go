@@ -33,13 +33,11 @@ type Report struct {
 	Groups        []Group
 	// OtherFindingsAt is the index of the group before which Markdown has findingsMarker. It can be nil.
 	OtherFindingsAt *int
-	Next            []string
-	Undo            []string
+	Next            []finding.Advice
+	Undo            []finding.Advice
 	// Excerpt returns the source line of a finding. RuleURL returns the link to a rule's page. Both functions may be nil.
 	Excerpt func(finding.Finding) (line string, ok bool)
 	RuleURL func(id string) string
-	// SplitAdvice returns the lines of a fix or a step, so that no prose follows a command. It may be nil.
-	SplitAdvice func(advice string) []string
 }
 
 // Link leads to the group that has its Anchor. State is a word or two, which also chooses the colour.
@@ -55,12 +53,14 @@ type Group struct {
 	Listings []Listing
 	Header   []string
 	Rows     [][]string
-	Columns  map[int]Column // keyed by column index; a table may have one Key, or one File, or Headings
-	Findings []finding.Finding
-	Answers  []Answer // only text shows them
-	Commands []string // commands to paste; only text shows them
-	Undo     []string // how to undo what the group lists; only text shows it
-	Groups   []Group
+	// RowAdvice holds the advice in the last cell of each row, or is nil.
+	RowAdvice []finding.Advice
+	Columns   map[int]Column // keyed by column index; a table may have one Key, or one File, or Headings
+	Findings  []finding.Finding
+	Answers   []Answer         // only text shows them
+	Commands  []finding.Advice // commands to paste; only text shows them
+	Undo      []finding.Advice // how to undo what the group lists; only text shows it
+	Groups    []Group
 
 	Folded bool   // Markdown and HTML show only the title until it is clicked
 	Open   bool   // a folded group starts unfolded
@@ -119,7 +119,7 @@ type Step struct{ Label, Text string }
 
 // Steps returns the closing lines: next steps, undo steps, and a command that explains the first error or warning.
 func (r *Report) Steps() (steps []Step) {
-	steps = append(r.labelled("Next", r.Next), r.labelled("Undo", r.Undo)...)
+	steps = append(labelled("Next", r.Next), labelled("Undo", r.Undo)...)
 	worst := finding.Finding{Severity: finding.Info}
 	for _, g := range r.mainGroups() {
 		for _, f := range g.Findings {
@@ -135,9 +135,9 @@ func (r *Report) Steps() (steps []Step) {
 }
 
 // labelled returns a Step with the given label for each line of the advice.
-func (r *Report) labelled(label string, advice []string) (steps []Step) {
+func labelled(label string, advice []finding.Advice) (steps []Step) {
 	for _, text := range advice {
-		for _, line := range r.adviceLines(text) {
+		for _, line := range adviceLines(text) {
 			steps = append(steps, Step{label, line})
 		}
 	}
@@ -145,7 +145,7 @@ func (r *Report) labelled(label string, advice []string) (steps []Step) {
 }
 
 // Distinct calls field(item) for each item of the list, and returns the distinct non-empty results.
-func Distinct[T any](list []T, field func(T) string) (values []string) {
+func Distinct[T any, Text ~string](list []T, field func(T) Text) (values []Text) {
 	for _, same := range group.By(list, field) {
 		if value := field(same[0]); value != "" {
 			values = append(values, value)

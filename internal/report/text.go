@@ -107,14 +107,14 @@ func (t *Text) groups(r *Report, groups []Group) {
 		t.findings(r, g)
 		for _, answer := range g.Answers {
 			t.prose(indent, answer.Problem, false)
-			t.advice(r, indent+"  fix: ", answer.Fix)
+			t.advice(indent+"  fix: ", answer.Fix)
 		}
 		for _, command := range g.Commands {
-			t.prose(indent, command, true)
+			t.prose(indent, command.String(), true)
 		}
 		label := "Undo   "
 		for _, text := range g.Undo {
-			t.advice(r, indent+label, text)
+			t.advice(indent+label, text)
 			label = spaces(len(label))
 		}
 		t.groups(r, g.Groups)
@@ -146,7 +146,7 @@ func (t *Text) findings(r *Report, g Group) {
 	all := causes(g.Findings, most)
 	for i, c := range all {
 		if i > 0 && c.repeatsFixes(all[i-1]) {
-			c.Fixes = []string{"as above"}
+			c.Fixes = []finding.Advice{"as above"}
 		}
 		isTerminal := t.Width > 0
 		isBriefWarning := c.Severity == "warning" && g.Brief && isTerminal
@@ -157,9 +157,9 @@ func (t *Text) findings(r *Report, g Group) {
 		if brief {
 			t.brief(c)
 			for _, fix := range c.Fixes {
-				hasCommand := strings.Contains(fix, "kubectl ")
+				hasCommand := strings.Contains(fix.String(), "kubectl ")
 				if hasCommand || !g.Brief { // A brief group shows only the fixes that can be run.
-					t.advice(r, "    next: ", fix)
+					t.advice("    next: ", fix)
 				}
 			}
 			heading = ""
@@ -242,9 +242,9 @@ func (t *Text) cause(r *Report, c cause) {
 	}
 	previousAdvice := ""
 	for _, fix := range c.Fixes {
-		advice, entry, found := strings.Cut(fix, " - {") // put a .apl.yaml entry on its own line, for copying
+		advice, entry, found := strings.Cut(fix.String(), " - {") // put a .apl.yaml entry on its own line, for copying
 		if advice != previousAdvice {
-			t.advice(r, "    fix: ", advice)
+			t.advice("    fix: ", fix.Reworded(advice))
 		}
 		previousAdvice = advice
 		if found {
@@ -254,8 +254,8 @@ func (t *Text) cause(r *Report, c cause) {
 }
 
 // advice prints a label and the lines of a fix or a step, which are aligned after the label.
-func (t *Text) advice(r *Report, label, text string) {
-	for _, line := range r.adviceLines(text) {
+func (t *Text) advice(label string, text finding.Advice) {
+	for _, line := range adviceLines(text) {
 		t.prose(label, line, true)
 		label = spaces(len(label))
 	}

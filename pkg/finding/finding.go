@@ -29,7 +29,7 @@ type Finding struct {
 	Column   int      `json:"column,omitempty"`
 	Path     string   `json:"path,omitempty"`
 	Message  string   `json:"message"`
-	Next     string   `json:"next,omitempty"`
+	Next     Advice   `json:"next,omitempty"`
 	// Identity is a digest of the object and the field that the finding is about, or zero. It tells old findings from new ones.
 	Identity [sha256.Size]byte `json:"-"`
 	// OtherFile is the file that File conflicts with, as when both define one object, or "".

@@ -118,7 +118,7 @@ func TestParseRefuses(t *testing.T) {
 		"TabInsideLine":   {"the tab is pointed at, not the line's beginning", "a:\n  b:\n  \t- c\n", "v:3:3: found a tab; YAML requires spaces"},
 		"UTF8":            {"a replacement character would be another value", "a: x\nb: \"\xff\"\n", "v:2:5: the text is not UTF-8; save it as UTF-8"},
 		"UTF16":           {"Helm would read UTF-16; nothing in a cluster holds it", "\xff\xfea\x00", "v:1:1: the text has a zero byte, as UTF-16 from a Windows shell has; save it as UTF-8"},
-		"Control":         {"control characters need escapes", "a: x\nb: \"\x00\"\n", "v:1:1: control characters are not allowed"},
+		"Control":         {"control characters need escapes", "a: x\nb: \"\x01\"\n", "v:1:1: control characters are not allowed"},
 		"NullKey":         {"a null is no key", "a: 1\n~: x\n", "v:2:1: null key; Helm allows only strings, numbers and booleans as keys"},
 		"EmptyKey":        {"nor is nothing", "a:\n  ? \n  : x\n", "v:2:4: null key; Helm allows only strings, numbers and booleans as keys"},
 		"ListKey":         {"a list is no key", "a:\n  [x, y]: z\n", "v:2:3: a list or a map as a key; Helm allows only strings, numbers and booleans"},

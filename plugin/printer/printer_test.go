@@ -364,7 +364,7 @@ func TestPlanOfManyAlike(t *testing.T) {
 	var plan migrate.Plan
 	for i := range 8 {
 		app := migrate.App{App: fmt.Sprintf("a/%d", i), Action: migrate.Unchanged, Reason: "why", Findings: []finding.Finding{
-			{Rule: "same", Severity: finding.Warning, Message: "it is", Next: fmt.Sprintf("do %d", i)},
+			{Rule: "same", Severity: finding.Warning, Message: "it is", Next: finding.Advicef("do %d", i)},
 			{Rule: "secret", Severity: finding.Info, Message: "accepted"},
 		}}
 		if i == 7 {

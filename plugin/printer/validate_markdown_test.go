@@ -249,7 +249,7 @@ func FuzzMarkdown(f *testing.F) {
 	f.Add("`", "@me", "``", "<b>", "</details>\n\n# x", "http://x www.x.y a@b.c")
 	f.Add("r", "a", customFile, strings.Repeat("\x00", 200), strings.Repeat("a", 990), "") // the escaped path leaves room for the message
 	f.Fuzz(func(t *testing.T, rule, app, file, path, message, next string) {
-		list := []finding.Finding{{Rule: rule, Severity: finding.Error, App: app, File: file, Path: path, Message: message, Next: next}}
+		list := []finding.Finding{{Rule: rule, Severity: finding.Error, App: app, File: file, Path: path, Message: message, Next: finding.Prose(next)}}
 		list = append(list, list[0])
 		list[1].Severity = finding.Info
 		checkMarkdown(t, list, validated(t, printer.Markdown, finding.NewReport(finding.Run{}, list), nil))

@@ -298,7 +298,7 @@ func hostileFindings(most int) *rapid.Generator[[]finding.Finding] {
 		return finding.Finding{
 			Rule: rule.Draw(t, "rule"), Severity: rapid.SampledFrom([]finding.Severity{finding.Error, finding.Warning, finding.Info}).Draw(t, "severity"),
 			App: text.Draw(t, "app"), File: text.Draw(t, "file"), Line: rapid.IntRange(0, 3).Draw(t, "line"), Column: rapid.IntRange(0, 9).Draw(t, "column"),
-			Path: text.Draw(t, "path"), Message: text.Draw(t, "message"), Next: text.Draw(t, "next"),
+			Path: text.Draw(t, "path"), Message: text.Draw(t, "message"), Next: finding.Prose(text.Draw(t, "next")),
 		}
 	}), 0, most)
 }

@@ -1,7 +1,6 @@
 package admission
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -107,7 +106,7 @@ const sourcePath = "spec.source"
 // reverts a migration, it adds a denial, or a warning if the Application gives a reason.
 func inlineVerdict(v Verdict, reverts, hasReason bool) Verdict {
 	var out Verdict
-	migrate := "run kubectl apl migrate APP"
+	migrate := "run " + finding.Command("kubectl apl migrate APP")
 	for _, f := range v.Denied {
 		if reverts && f.Rule == check.RuleInline && f.Path == sourcePath {
 			migrate = f.Next
@@ -121,7 +120,8 @@ func inlineVerdict(v Verdict, reverts, hasReason bool) Verdict {
 	}
 	f := finding.Finding{Rule: check.RuleInline, Severity: finding.Error, Path: sourcePath,
 		Message: "reverting to inline values disables the custom file",
-		Next:    fmt.Sprintf("keep spec.sources, use kubectl apl rollback, or give a reason in the annotation %s", argocd.AllowInlineAnnotation)}
+		Next: finding.Advicef("keep spec.sources, use %s, or give a reason in the annotation %s",
+			finding.Command("kubectl apl rollback"), argocd.AllowInlineAnnotation)}
 	if len(v.Denied) > 0 {
 		f.App = v.Denied[0].App
 	}
@@ -138,7 +138,7 @@ func inlineVerdict(v Verdict, reverts, hasReason bool) Verdict {
 // because its controller reverts direct edits.
 func referToApplicationSet(list []finding.Finding, set string) {
 	for i := range list {
-		next := fmt.Sprintf("change ApplicationSet %q, which generates this Application", set)
+		next := finding.Advicef("change ApplicationSet %q, which generates this Application", set)
 		if list[i].Next != "" {
 			next += ": " + list[i].Next
 		}

@@ -67,9 +67,8 @@ func validated(t fataler, s store, c *catalog.Catalog, text string) Verdict {
 		case f.File == layout.ApplicationFile(id):
 			f.File, f.Line, f.Column = "Application harbor-harbor", 0, 0
 		}
-		for _, part := range []*string{&f.File, &f.Message, &f.Next} {
-			*part = strings.ReplaceAll(*part, layout.CustomFile(id), "values.custom.yaml")
-		}
+		shorten := strings.NewReplacer(layout.CustomFile(id), "values.custom.yaml").Replace
+		f.File, f.Message, f.Next = shorten(f.File), shorten(f.Message), f.Next.Map(shorten)
 		switch {
 		case custom && f.Rule == check.RuleParse && !strings.HasPrefix(f.Message, "Helm reads this key as "), f.Severity == finding.Error && (custom || f.Rule == check.RuleSchema):
 			f.Severity = finding.Error

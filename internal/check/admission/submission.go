@@ -39,7 +39,7 @@ func (j *Judge) Submission(ctx context.Context, s Submission) (Verdict, error) {
 	if now.App == (app.ID{}) || app.IsTeam(now.App.Namespace) {
 		return out, nil
 	}
-	deny := func(path, message, next string) {
+	deny := func(path, message string, next finding.Advice) {
 		out.Denied = append(out.Denied, finding.Finding{Rule: submission.Rule, Severity: finding.Error, App: now.App.String(),
 			File: "ConfigMap " + s.New.Namespace + "/" + s.New.Name, Path: path, Message: message, Next: next})
 	}
@@ -50,11 +50,11 @@ func (j *Judge) Submission(ctx context.Context, s Submission) (Verdict, error) {
 	}
 	if !may {
 		deny("", fmt.Sprintf("%s may not submit values for %s", quoteUser(s.User), now.App),
-			fmt.Sprintf("check the app name, or request permission to patch Application %s in namespace %s", name, argocd.Namespace))
+			finding.Advicef("check the app name, or request permission to patch Application %s in namespace %s", name, argocd.Namespace))
 		return out, nil
 	}
 	if now.By != "" && now.By != s.User && (fresh || now.By != before.By) {
-		deny("metadata.annotations", submission.ByAnnotation+" does not match the submitting user", "set it to "+quoteUser(s.User)+", or omit it")
+		deny("metadata.annotations", submission.ByAnnotation+" does not match the submitting user", finding.Prose("set it to "+quoteUser(s.User)+", or omit it"))
 	}
 	if fresh {
 		live, err := s.Application(ctx, name)
@@ -62,7 +62,7 @@ func (j *Judge) Submission(ctx context.Context, s Submission) (Verdict, error) {
 			return Verdict{}, fmt.Errorf("read Application %s: %w", name, err)
 		}
 		if message, next := wrongApplication(live, now.App); message != "" {
-			deny("metadata.annotations", message, next)
+			deny("metadata.annotations", message, finding.Prose(next))
 		} else if _, there := s.New.Data[submission.Key]; there {
 			values := j.Values(ctx, Values{App: now.App, Text: now.Text, Application: live, Catalog: s.Catalog})
 			out.Denied, out.Warnings = append(out.Denied, values.Denied...), values.Warnings

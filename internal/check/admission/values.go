@@ -80,19 +80,19 @@ type valuesReview struct {
 	verdict Verdict
 }
 
-func (r *valuesReview) finding(rule, message, next string) finding.Finding {
+func (r *valuesReview) finding(rule, message string, next finding.Advice) finding.Finding {
 	return finding.Finding{Rule: rule, Severity: finding.Error, App: r.App.String(), File: r.Name, Message: message, Next: next}
 }
 
-func (r *valuesReview) deny(rule, message, next string) {
+func (r *valuesReview) deny(rule, message string, next finding.Advice) {
 	r.verdict.Denied = append(r.verdict.Denied, r.finding(rule, message, next))
 }
 
-func (r *valuesReview) warn(rule, message, next string) {
+func (r *valuesReview) warn(rule, message string, next finding.Advice) {
 	r.verdict.Warnings = append(r.verdict.Warnings, nonBlocking(r.finding(rule, message, next)))
 }
 
-func (r *valuesReview) applyPolicy(policy Policy, rule, message, next string) {
+func (r *valuesReview) applyPolicy(policy Policy, rule, message string, next finding.Advice) {
 	if policy == PolicyDeny {
 		r.deny(rule, message, next)
 		return
@@ -134,7 +134,7 @@ func (r *valuesReview) classify(list []finding.Finding) {
 // chart looks up the Application's chart in the catalog, falling back to the closest published version. It adds a
 // finding if the Application is missing, invalid or unmigrated, or if the exact chart is not published.
 func (r *valuesReview) chart() (source argocd.Source, loaded *chart.Chart, ok bool) {
-	const publish = "ask a platform admin to run kubectl apl schema publish"
+	publish := "ask a platform admin to run " + finding.Command("kubectl apl schema publish").ForOthers()
 	if r.Application == nil {
 		r.applyPolicy(r.judge.UnknownChart, check.RuleChart, "cannot validate the values: Application not found", "create the app first")
 		return source, nil, false
@@ -146,7 +146,7 @@ func (r *valuesReview) chart() (source argocd.Source, loaded *chart.Chart, ok bo
 	}
 	if _, moved := r.Application.InNewForm(); !moved {
 		r.warn(submission.Rule, fmt.Sprintf("Application %s is not migrated, so the values have no effect yet", r.Application.Name()),
-			"run kubectl apl migrate "+r.App.String())
+			"run "+finding.Command("kubectl apl migrate", r.App.String()))
 	}
 	at := chart.Source{RepoURL: source.RepoURL, Path: source.Path, Chart: source.Chart, Revision: source.TargetRevision}
 	found, there := r.Catalog.Chart(at)

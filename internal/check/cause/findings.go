@@ -121,7 +121,7 @@ func Objects(problems []Problem) (ids []manifest.ID) {
 
 func (r Result) finding(group []Problem, m *mask.Masker) finding.Finding {
 	p := group[0]
-	f := finding.Finding{Rule: RuleRefused, Severity: finding.Error, Message: message(group, m), Next: m.Hide(p.Next)}
+	f := finding.Finding{Rule: RuleRefused, Severity: finding.Error, Message: message(group, m), Next: p.Next.Map(m.Hide)}
 	advice := "correct this value: Argo CD cannot sync the app"
 	switch {
 	case !p.Custom:
@@ -149,7 +149,7 @@ func (r Result) finding(group []Problem, m *mask.Masker) finding.Finding {
 		advice = "correct the custom values: the object is accepted without them"
 	}
 	if f.Next == "" {
-		f.Next = advice
+		f.Next = finding.Prose(advice)
 	}
 	f.File, f.Line, f.Column = p.InManifest.File, p.InManifest.Line, p.InManifest.Column
 	if p.Custom && r.App.Custom != nil {

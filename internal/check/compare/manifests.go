@@ -68,7 +68,7 @@ func (c *Manifests) app(ctx context.Context, repo inventory.App, application *ar
 	rendering := live.Rendering(source, repo.ID, repo.User(), c.Capabilities.KubeVersion, c.Capabilities.APIVersions)
 	rendered, random, err := c.render(ctx, loaded, rendering, r.add)
 	if err != nil {
-		r.fail(RuleRender, err.Error(), "fix the values or the chart; see kubectl apl validate")
+		r.fail(RuleRender, err.Error(), "fix the values or the chart; see "+finding.Command("kubectl apl validate"))
 		return out, ctx.Err()
 	}
 	o := &objectComparer{Manifests: c, application: application, random: random, texts: c.Detector.Texts(rendering.Values)}
@@ -180,7 +180,7 @@ func (o *objectComparer) reportUnknown(r *appReader, outcomes []outcome) {
 		if errors.Is(first[k], cluster.ErrUnserved) {
 			next = "install a CustomResourceDefinition that serves this version"
 		}
-		r.fail(RuleObject, text+" could not be compared: "+o.texts.Hide(first[k].Error()), next)
+		r.fail(RuleObject, text+" could not be compared: "+o.texts.Hide(first[k].Error()), finding.Prose(next))
 	}
 	slices.SortFunc(r.findings, finding.Compare)
 }

@@ -52,9 +52,9 @@ func (o *objectComparer) reportAnswer(r *appReader, object *Object) {
 			Next: "migrate stored resources to a remaining version before the sync"})
 		return
 	}
-	warn := func(rule string, at values.Path, message, next string) {
+	warn := func(rule string, at values.Path, message string, next finding.Advice) {
 		m := o.masker()
-		r.add(finding.Finding{Rule: rule, Severity: finding.Warning, Path: m.PathText(at), Message: m.Hide(name + ": " + message), Next: m.Hide(next)})
+		r.add(finding.Finding{Rule: rule, Severity: finding.Warning, Path: m.PathText(at), Message: m.Hide(name + ": " + message), Next: next.Map(m.Hide)})
 	}
 	first := func(problems []dryrun.Problem) []dryrun.Problem { return problems[:min(len(problems), maxProblems)] }
 	for _, p := range first(object.answer.Invalid) {
@@ -62,7 +62,7 @@ func (o *objectComparer) reportAnswer(r *appReader, object *Object) {
 	}
 	for _, p := range first(object.answer.Immutable) {
 		warn(RuleImmutable, p.At[:min(2, len(p.At))], willFail+phrase.Join(": ", o.masker().PathText(p.At), p.Message),
-			"revert the change, or "+dryrun.Recreate(object.ID))
+			finding.Prose("revert the change, or "+dryrun.Recreate(object.ID)))
 	}
 	for _, p := range first(object.answer.Dropped) {
 		warn(dryrun.RuleDropped, p.At, dryrun.DropsField, p.Next)

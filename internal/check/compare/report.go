@@ -152,7 +152,7 @@ func (r *Report) add(a App) {
 // app compares one app with the Applications that deploy it.
 func (c *Comparer) app(ctx context.Context, in Input, id app.ID, live []*argocd.Application) (App, error) {
 	out := App{App: id.String(), Result: Unknown}
-	fail := func(rule, message, next string) (App, error) {
+	fail := func(rule, message string, next finding.Advice) (App, error) {
 		out.Findings = append(out.Findings, finding.Finding{Rule: rule, Severity: finding.Error, App: out.App, Message: message, Next: next})
 		return out, nil
 	}
@@ -160,7 +160,7 @@ func (c *Comparer) app(ctx context.Context, in Input, id app.ID, live []*argocd.
 	var unreadable *values.Error
 	switch {
 	case errors.As(err, &unreadable):
-		return fail("values-parse", err.Error(), "fix it; see kubectl apl validate")
+		return fail("values-parse", err.Error(), "fix it; see "+finding.Command("kubectl apl validate"))
 	case err != nil:
 		return fail(check.RuleShape, err.Error(), "correct the Application file")
 	case len(live) > 1:

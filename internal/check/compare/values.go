@@ -90,7 +90,7 @@ func (r *appReader) checkRepo(repo inventory.App) {
 	if repo.Application != nil {
 		if _, reads := repo.Application.InNewForm(); !reads {
 			r.fail(argocd.RuleValueFiles, repo.Application.File+": the Application must read exactly the app's two value files",
-				"fix it; see kubectl apl validate")
+				"fix it; see "+finding.Command("kubectl apl validate"))
 		}
 	}
 	for _, file := range []struct {
@@ -99,7 +99,7 @@ func (r *appReader) checkRepo(repo inventory.App) {
 	}{{layout.ManagedFile(repo.ID), repo.Managed}, {layout.CustomFile(repo.ID), repo.Custom}} {
 		if file.doc == nil {
 			r.fail(check.RuleFileMissing, "Argo CD cannot render the app: missing "+file.path,
-				"run kubectl apl migrate "+repo.ID.String())
+				"run "+finding.Command("kubectl apl migrate", repo.ID.String()))
 		}
 	}
 }
@@ -126,7 +126,7 @@ func (r *appReader) addLive(f finding.Finding) {
 	}
 }
 
-func (r *appReader) fail(rule, message, next string) {
+func (r *appReader) fail(rule, message string, next finding.Advice) {
 	r.add(finding.Finding{Rule: rule, Severity: finding.Error, Message: message, Next: next})
 }
 
@@ -140,7 +140,8 @@ func (r *appReader) live(ctx context.Context, application *argocd.Application) (
 	}
 	deployed, ok := application.Deployed()
 	if !ok {
-		r.fail(RuleUnsynced, "live values unknown: the app has not synced yet", "check kubectl apl status "+r.id.String())
+		r.fail(RuleUnsynced, "live values unknown: the app has not synced yet", "check "+
+			finding.Command("kubectl apl status", r.id.String()))
 		return nil, nil
 	}
 	r.applied = deployed.Application
@@ -172,7 +173,7 @@ func (r *appReader) inline(ctx context.Context, application *argocd.Application)
 
 // atCommit reads and merges the two value files of a commit in the clone.
 func (r *appReader) atCommit(ctx context.Context, commit string) (*values.Document, error) {
-	const fetch = "run git fetch, and check that --repo is the repo that Argo CD syncs"
+	fetch := "run " + finding.Command("git fetch") + ", and check that --repo is the repo that Argo CD syncs"
 	if r.Commits == nil {
 		r.fail(RuleCommit, fmt.Sprintf("cannot read synced commit %.10s: the values repo is not a git clone", commit),
 			"pass a clone with --repo")

@@ -123,7 +123,8 @@ func (u *appCheck) checkSchemas(ctx context.Context) {
 		case !missing && hasViolation(alone.report.Violations, v):
 			// The chart's own defaults are invalid, which checkOwnDefaults reports.
 		case !missing && hasViolation(managed.report.Violations, v):
-			u.violation("managed-breaks", finding.Warning, u.managed, v, "run kubectl apl reconcile for the new version")
+			u.violation("managed-breaks", finding.Warning, u.managed, v, "run "+finding.Command("kubectl apl reconcile")+
+				" for the new version")
 		default:
 			u.refused = append(u.refused, v.Path)
 			u.violation("custom-breaks", finding.Error, u.custom, v, "change it before upgrading")
@@ -154,7 +155,7 @@ func hasViolation(list []schema.Violation, v schema.Violation) bool {
 	})
 }
 
-func (u *appCheck) violation(rule string, severity finding.Severity, in *values.Document, v schema.Violation, next string) {
+func (u *appCheck) violation(rule string, severity finding.Severity, in *values.Document, v schema.Violation, next finding.Advice) {
 	f := finding.Finding{Severity: severity, Message: "the new chart rejects it: " + v.Message, Next: next}
 	f.Rule = rule
 	if v.Next != "" {

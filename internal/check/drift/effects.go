@@ -35,7 +35,7 @@ func (u *appCheck) effects() {
 	}
 }
 
-func (u *appCheck) effect(rule string, severity finding.Severity, path values.Path, message, next string) {
+func (u *appCheck) effect(rule string, severity finding.Severity, path values.Path, message string, next finding.Advice) {
 	f := finding.Finding{Severity: severity, Message: message, Next: next}
 	f.Rule = rule
 	u.place(&f, u.custom, path)
@@ -55,7 +55,7 @@ func (u *appCheck) reportNull(path values.Path) bool {
 	}
 	f := finding.Finding{Rule: "null-without-effect", Severity: finding.Warning,
 		Message: fmt.Sprintf("the new chart has no default for null to remove, so .Values.%s is now null", u.after.maskedPath(path)),
-		Next:    u.suggest(path, "remove it")}
+		Next:    finding.Prose(u.suggest(path, "remove it"))}
 	u.place(&f, u.custom, path)
 	u.add(f)
 	return true
@@ -104,11 +104,11 @@ func (u *appCheck) reportUnknown(path values.Path, reported map[string]bool) boo
 	reported[path.String()] = true
 	switch {
 	case inOld:
-		u.effect("custom-without-effect", finding.Warning, path, "no effect: the new chart dropped this key", u.suggest(path, "remove or replace it"))
+		u.effect("custom-without-effect", finding.Warning, path, "no effect: the new chart dropped this key", finding.Prose(u.suggest(path, "remove or replace it")))
 	case inNew:
 		u.effect("custom-takes-effect", finding.Info, path, "now takes effect: the new chart added this key", "check that you still want it")
 	default:
-		u.effect("custom-unknown", finding.Info, path, "unknown key in both charts", u.suggest(path, "remove it"))
+		u.effect("custom-unknown", finding.Info, path, "unknown key in both charts", finding.Prose(u.suggest(path, "remove it")))
 	}
 	return true
 }

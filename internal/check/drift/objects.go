@@ -42,13 +42,13 @@ func (u *appCheck) reportObjects(result cause.Result) {
 	for _, f := range findings(chartUpdate) {
 		f.Severity = finding.Warning
 		f.File = u.in.New.Origin
-		f.Next = "keep the old value through the custom file, or " + dryrun.Recreate(cause.Objects(updates)...)
+		f.Next = finding.Prose("keep the old value through the custom file, or " + dryrun.Recreate(cause.Objects(updates)...))
 		u.add(f)
 	}
 	for _, f := range findings(func(p cause.Problem) bool { return !p.New && p.Custom && p.Refuses() }) {
 		f.Severity = finding.Warning
 		f.Message += " (the old chart may fail too)"
-		f.Next = "run kubectl apl validate, and fix that first"
+		f.Next = "run " + finding.Command("kubectl apl validate") + ", and fix that first"
 		u.add(f)
 	}
 }

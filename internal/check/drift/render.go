@@ -43,7 +43,8 @@ func (u *appCheck) render(ctx context.Context) {
 	case next.Incomplete() != nil:
 		f.Rule, f.Severity, f.Next = "values-render", finding.Warning, "vendor the subcharts, so that the app can be rendered"
 	case before != nil && u.in.Old.Chart.Incomplete() == nil:
-		f.Rule, f.Severity, f.Next = "values-render", finding.Warning, "run kubectl apl validate, and fix that first"
+		f.Rule, f.Severity, f.Next = "values-render", finding.Warning, "run "+finding.Command("kubectl apl validate")+
+			", and fix that first"
 		f.Message = "both charts fail: " + err.Error()
 	case strings.Contains(err.Error(), "parse error"):
 		f.Next = "repair the chart's template; no value can"
@@ -55,7 +56,8 @@ func (u *appCheck) render(ctx context.Context) {
 		}
 		after.Below = nil
 		if key := after.Blame(ctx, u.managed.Values); key != nil {
-			f.Rule, f.Next = "managed-breaks", "run kubectl apl reconcile for the new version, or override the value"
+			f.Rule, f.Next = "managed-breaks", "run "+finding.Command("kubectl apl reconcile")+
+				" for the new version, or override the value"
 			u.place(&f, u.managed, key)
 		}
 	}

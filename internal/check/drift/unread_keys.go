@@ -52,12 +52,12 @@ func unreadAmong(ctx context.Context, app cause.App, defaults object, unknown []
 		at, _ := values.ParsePath(key.Path) // It was made from a path.
 		if idle := app.Cause(ctx, at); idle.Cause != nil {
 			why, next := idle.Explain(secret.New())
-			found = append(found, finding.Finding{Rule: ruleUnreadKey, Severity: finding.Warning, Path: key.Path, Message: why, Next: next})
+			found = append(found, finding.Finding{Rule: ruleUnreadKey, Severity: finding.Warning, Path: key.Path, Message: why, Next: finding.Prose(next)})
 			continue
 		}
 		found = append(found, finding.Finding{
 			Rule: ruleUnreadKey, Severity: finding.Warning, Path: key.Path, Message: "the chart does not read this new key",
-			Next: adviceFor(at, defaults),
+			Next: finding.Prose(adviceFor(at, defaults)),
 		})
 	}
 	return found

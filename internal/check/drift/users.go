@@ -66,7 +66,8 @@ func Users(repo inventory.Repo, names []string, wanted []app.ID) ([]App, []findi
 // readApplication returns the Applications in a file, normally one, and a finding if the file cannot be read.
 func readApplication(repo inventory.Repo, file string) ([]*argocd.Application, *finding.Finding) {
 	bad := finding.Finding{Rule: "application-unread", Severity: finding.Error, File: file,
-		Message: "cannot read the Application to check whether it uses the chart", Next: "run kubectl apl validate, and fix the file"}
+		Message: "cannot read the Application to check whether it uses the chart", Next: "run " + finding.Command("kubectl apl validate") +
+			", and fix the file"}
 	out, err := repo.Applications(file)
 	if err == nil {
 		return out, nil

@@ -41,7 +41,7 @@ func UndefinedInWrapper(c *chart.Chart, own object, hasTemplates bool) []finding
 	unknown, defaults := unknownInWrapper(c, nil, own, hasTemplates)
 	for i, f := range unknown {
 		key, _ := values.ParsePath(f.Path) // It was made from a path.
-		unknown[i].Next = adviceFor(key, defaults)
+		unknown[i].Next = finding.Prose(adviceFor(key, defaults))
 	}
 	return unknown
 }

@@ -121,7 +121,7 @@ func validate(doc *values.Document) error {
 	}
 	if len(report.Violations) > 0 {
 		v := report.Violations[0]
-		return errorAt(doc, v.Path, phrase.Join("; ", v.Message, v.Next))
+		return errorAt(doc, v.Path, phrase.Join("; ", v.Message, v.Next.String()))
 	}
 	return nil
 }

@@ -13,9 +13,9 @@ import (
 )
 
 // answers returns advice for the user: the commands that resolve the conflicts that m has at key.
-func (j *judge) answers(key values.Path, m Merged) string {
+func (j *judge) answers(key values.Path, m Merged) finding.Advice {
 	_, isDecidable := m.Decided()
-	edit := "kubectl apl edit " + j.ID.String() + " --path " + finding.ShellQuote(key.String())
+	edit := finding.Command("kubectl apl edit", j.ID.String(), "--path", key.String())
 	switch {
 	case m.Has(treediff.Dropped):
 		return j.command("--keep", key) + " to keep the last value, or --unset for the chart's default"

@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -24,8 +25,8 @@ const maxTraced = 40
 var suggestion = regexp.MustCompile(`did you mean "([^"]+)"`)
 
 // likelyName returns key with its last part replaced by the name that the hint suggests. It returns "" if there is no suggestion.
-func likelyName(key values.Path, hint string) string {
-	match := suggestion.FindStringSubmatch(hint)
+func likelyName(key values.Path, hint finding.Advice) string {
+	match := suggestion.FindStringSubmatch(hint.String())
 	if match == nil {
 		return ""
 	}

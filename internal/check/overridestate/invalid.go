@@ -34,7 +34,7 @@ func (j *judge) markInvalid(all []Override) {
 			o.Next = j.command("--unset", j.shownKey(o.Leaf)) + ", or --set a valid value"
 			if invalid.Key == nil { // No single key is at fault, so any of the overrides may be the cause.
 				o.State = Unknown
-				o.Next = "kubectl apl validate"
+				o.Next = finding.Command("kubectl apl validate")
 			}
 		}
 	}

@@ -2,7 +2,6 @@ package overridestate
 
 import (
 	"bytes"
-	"errors"
 	"maps"
 	"slices"
 
@@ -73,7 +72,7 @@ func (c Choices) Restoring(path values.Path) Choices {
 }
 
 // ErrManagedEdited means that a managed file does not match its digest, so that a new digest would hide an edit by hand.
-var ErrManagedEdited = errors.New("the managed file is missing, or was edited by hand; run kubectl apl reconcile first")
+var ErrManagedEdited = finding.Errorf("the managed file is missing, or was edited by hand; run %s first", finding.Command("kubectl apl reconcile"))
 
 // ManagedFile rewrites file, a managed values file, so that it leaves out exactly the keys that c removes. It updates the
 // digest in the header, and keeps the rest of the header and the line endings. It returns ErrManagedEdited if file does not

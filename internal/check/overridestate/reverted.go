@@ -58,7 +58,7 @@ func (a App) NewlyReverted(before App, settings *config.Config, detector *secret
 			return
 		}
 		o.State, o.Severity = Reverted, configured
-		o.Why, o.Next = whyReverted(enforced), useSetting(enforced)
+		o.Why, o.Next = whyReverted(enforced), finding.Prose(useSetting(enforced))
 		findings = append(findings, j.finding(o))
 	}
 	for _, leaf := range values.Leaves(a.Custom.Values, nil) {

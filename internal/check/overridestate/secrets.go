@@ -16,7 +16,7 @@ import (
 // Secrets returns an error for each secret that only overrides.yaml has. A secret that a value file has too is reported
 // or accepted there.
 func (a App) Secrets(detector *secret.Detector) (findings []finding.Finding) {
-	report := func(hit secret.Hit, line int, next string) {
+	report := func(hit secret.Hit, line int, next finding.Advice) {
 		if f := hit.Finding(); f.Severity == finding.Error {
 			findings = append(findings, finding.Finding{
 				Rule: ruleSecret, Severity: finding.Error, App: a.ID.String(), File: settings.OverridesFile(a.ID), Line: line,

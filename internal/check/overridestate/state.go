@@ -89,7 +89,8 @@ type Override struct {
 	IsRemoval bool
 	State     State
 	// Why explains the state, and Next is the command that answers it.
-	Why, Next string
+	Why  string
+	Next finding.Advice
 	// Severity is that of its finding, or "" if there is nothing to report.
 	Severity finding.Severity
 }
@@ -197,7 +198,7 @@ func (j *judge) withoutHistory(leaf values.Leaf) Override {
 	o := Override{
 		State: Unknown,
 		Why:   "it may hide a change of the platform: " + ErrNoHistory.Error(),
-		Next:  "use a clone with the whole history: git fetch --unshallow",
+		Next:  "use a clone with the whole history: " + finding.Command("git fetch --unshallow"),
 	}
 	if j.isListOrTextOverManaged(leaf) {
 		o.Severity = finding.Info // Only such an override is worth reporting, because its history could reveal a warning.
@@ -221,7 +222,7 @@ func (j *judge) dead(key values.Path) (Override, bool) {
 			newKey := cmp.Or(likelyName(unread, f.Next), "NEW") // The finding's advice may suggest the right spelling.
 			shown := finding.ShellQuote(f.Path + "=" + newKey)
 			return Override{
-				State: Dead, Severity: finding.Warning, Why: "the chart does not read " + f.Path + "; " + f.Next,
+				State: Dead, Severity: finding.Warning, Why: "the chart does not read " + f.Path + "; " + f.Next.String(),
 				Next: j.commandWith("--rename "+shown) + ", or --unset",
 			}, true
 		}
@@ -284,14 +285,14 @@ func (j *judge) stale(leaf values.Leaf, who string, before, after any) Override 
 	return o
 }
 
-func (a App) command(flag string, key values.Path) string {
+func (a App) command(flag string, key values.Path) finding.Advice {
 	return a.commandWith(flag + " " + finding.ShellQuote(key.String()))
 }
 
-func (a App) commandWith(flag string) string {
-	command := "kubectl apl values " + a.ID.String() + " " + flag + " --write"
+func (a App) commandWith(flag string) finding.Advice {
+	command := finding.Command("kubectl apl values "+a.ID.String()+" "+flag, "--write")
 	if a.isUncommitted != nil && a.isUncommitted() { // An edit that commits starts from the committed file.
-		return command + " --no-commit"
+		return command.With("--no-commit")
 	}
 	return command
 }

@@ -48,7 +48,7 @@ func (s *syncing) arrivalNotes(edits []Edit) (notes []Note) {
 	return notes
 }
 
-func (e Edit) note(rule string, severity finding.Severity, message, next string) Note {
+func (e Edit) note(rule string, severity finding.Severity, message string, next finding.Advice) Note {
 	message = e.ID.Kind + " " + e.ID.Name + ": " + message
 	return Note{Finding: finding.Finding{Rule: rule, Severity: severity, Message: message, Next: next}, Tree: e.After.Tree}
 }
@@ -130,7 +130,7 @@ func (s *syncing) unreadVariables(e Edit, edits []Edit) (notes []Note) {
 			if workload.HoldOf(o).Setting != "" { // A restart would leave the held pods alone.
 				next = deletePods
 			}
-			notes = append(notes, e.note(RuleNoRestart, finding.Info, message, next))
+			notes = append(notes, e.note(RuleNoRestart, finding.Info, message, finding.Prose(next)))
 		}
 	}
 	return notes

@@ -36,7 +36,7 @@ func TestKeptClaims(t *testing.T) {
 	} {
 		got := ""
 		for _, p := range keptClaims(parse(t, c.object), parse(t, strings.NewReplacer(c.edits...).Replace(c.object))) {
-			got += phrase.Join("; ", p.Message, p.Next)
+			got += phrase.Join("; ", p.Message, p.Next.String())
 		}
 		if !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)

@@ -42,7 +42,7 @@ func RandomSecrets(ctx context.Context, c Change, edits []Edit) (notes []Note) {
 			const few = 3
 			message := "each render gives it another " + phrase.List(keys, few) + ", so a sync replaces the value in use"
 			next := "use an existing Secret, or keep its data with ignoreDifferences and RespectIgnoreDifferences=true"
-			notes = append(notes, e.note(RuleRandomSecret, finding.Warning, message, next))
+			notes = append(notes, e.note(RuleRandomSecret, finding.Warning, message, finding.Prose(next)))
 		}
 	}
 	return notes

@@ -12,8 +12,8 @@ type Risk struct {
 	Kind   RiskKind `json:"kind"`
 	Detail string   `json:"detail,omitempty"`
 	// Reason is why the API server refuses the fields in Detail, and Next is advice.
-	Reason string `json:"reason,omitempty"`
-	Next   string `json:"next,omitempty"`
+	Reason string         `json:"reason,omitempty"`
+	Next   finding.Advice `json:"next,omitempty"`
 	// Condition is set if the effect depends on something that git does not show, such as a sync by hand.
 	Condition string `json:"condition,omitempty"`
 	// Paths holds the fields that the API server refuses. Once they are masked, they become the Detail.

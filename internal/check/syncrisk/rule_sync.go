@@ -24,7 +24,7 @@ func (s *syncing) syncNotes(assessed Assessment) (notes []Note) {
 	if !s.keepsApp() || len(assessed.Objects) == 0 {
 		return nil
 	}
-	add := func(rule, message, next string) {
+	add := func(rule, message string, next finding.Advice) {
 		notes = append(notes, Note{Finding: finding.Finding{Rule: rule, Severity: finding.Info, Message: message, Next: next}, Tree: s.After.App.Object()})
 	}
 	app := s.After.App
@@ -33,7 +33,7 @@ func (s *syncing) syncNotes(assessed Assessment) (notes []Note) {
 	}
 	if s.SkippingSecret != "" && s.ArgoCD.Has(argoversion.SkipsClusters) {
 		message := "Argo CD skips the app, because the Secret of its cluster has the annotation " + argocd.SkipReconcile
-		add(RuleNoSync, message, "remove that annotation from the Secret "+s.SkippingSecret)
+		add(RuleNoSync, message, finding.Prose("remove that annotation from the Secret "+s.SkippingSecret))
 	}
 	if s.mayBeIgnored(assessed) {
 		message := argoversion.IgnoreAnnotation.Versions() + " ignores a changed field, because its object has the annotation " + syncrules.IgnoreAnnotation
@@ -43,11 +43,11 @@ func (s *syncing) syncNotes(assessed Assessment) (notes []Note) {
 	switch {
 	case s.missesFiles():
 		message := "Argo CD can miss the change, because no changed file is in the app's annotation " + argocd.RefreshPaths
-		add(RuleNoSync, message, "add the path there, or after the push run argocd app get "+syncName(app)+" --hard-refresh && "+sync)
+		add(RuleNoSync, message, finding.Prose("add the path there, or after the push run argocd app get "+syncName(app)+" --hard-refresh && "+sync))
 	case changesOnlyHooks(assessed.Objects):
-		add(RuleNoSync, "only hooks change, and those run with the next sync", "to run them now, push and run "+sync)
+		add(RuleNoSync, "only hooks change, and those run with the next sync", finding.Prose("to run them now, push and run "+sync))
 	case s.whySyncedByHand() != "" && assessed.Starts():
-		add(RuleManualSync, s.whySyncedByHand(), sync)
+		add(RuleManualSync, s.whySyncedByHand(), finding.Prose(sync))
 	}
 	for _, e := range assessed.Edits {
 		notes = append(notes, s.heldRollout(e)...)
@@ -118,9 +118,9 @@ func (s *syncing) heldRollout(e Edit) []Note {
 	if c.recreatedFor != "" || !slices.ContainsFunc(workload.PodFields(e.After), c.changes) {
 		return nil
 	}
-	next := "remove that setting with kubectl apl edit " + finding.ShellQuote(workload.NameOf(e.ID))
+	next := "remove that setting with " + finding.Command("kubectl apl edit", workload.NameOf(e.ID))
 	if !s.IsAssumed {
-		next += " --app " + finding.ShellQuote(s.After.App.Name())
+		next = next.With("--app", s.After.App.Name())
 	}
 	if hold.EndsWithPod {
 		next = deletePods

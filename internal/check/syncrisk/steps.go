@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
@@ -34,9 +33,9 @@ func (o Object) NeedsReplacing() bool { return slices.ContainsFunc(o.Risks, Risk
 type Steps struct {
 	// ByObject has an entry for each object of the assessment. In that order, the commands are one sequence: Argo CD
 	// may create no object again until all are deleted, so the checks of all objects come last.
-	ByObject [][]string
+	ByObject [][]finding.Advice
 	// Retry makes Argo CD sync again after its last retry.
-	Retry string
+	Retry finding.Advice
 }
 
 // Steps returns the commands for a moved app, or none. isRollback is true if the app goes back to inline values.
@@ -49,10 +48,10 @@ func (s *Assessment) Steps(app State, isRollback bool) Steps {
 		return Steps{}
 	}
 	application := "applications.argoproj.io " + finding.ShellQuote(app.App.Name()) + inNamespace(cmp.Or(app.App.Namespace(), argocd.Namespace))
-	steps := Steps{ByObject: make([][]string, len(s.Objects)), Retry: retryCommand(application)}
+	steps := Steps{ByObject: make([][]finding.Advice, len(s.Objects)), Retry: retryCommand(application)}
 	first, last := resized[0], resized[len(resized)-1]
-	steps.ByObject[first] = []string{waitCommand(application, isRollback)}
-	var checks []string
+	steps.ByObject[first] = []finding.Advice{waitCommand(application, isRollback)}
+	var checks []finding.Advice
 	for _, i := range resized {
 		steps.ByObject[i] = append(steps.ByObject[i], s.Objects[i].resizeCommands()...)
 		checks = append(checks, s.Objects[i].checkCommands()...)
@@ -92,22 +91,22 @@ func createsObjectsAgain(app State) bool {
 
 // waitCommand waits until Argo CD has compared the app's new form. Before that, self-heal would create the old object
 // again. If git fails, the filter matches nothing, so that pasted commands do not run on at once.
-func waitCommand(application string, isRollback bool) string {
+func waitCommand(application string, isRollback bool) finding.Advice {
 	condition := `"{.status.sync.revisions[?(@=='` + PulledCommit + `')]}"`
 	if isRollback {
 		condition = "'{.status.sync.comparedTo.source.path}'"
 	}
-	return "kubectl wait " + application + " --for=jsonpath=" + condition + " --timeout=5m"
+	return finding.Command("kubectl wait " + application + " --for=jsonpath=" + condition + " --timeout=5m")
 }
 
 // retryCommand makes Argo CD forget its failed sync, so that auto-sync starts another. A sync that is requested with
 // kubectl would lack the app's sync options, such as server-side apply.
-func retryCommand(application string) string {
+func retryCommand(application string) finding.Advice {
 	patch := object{
 		"metadata": object{"annotations": object{argocd.Refresh: "normal"}},
 		"status":   object{"operationState": nil},
 	}
-	return "kubectl patch " + application + " --type merge -p " + finding.ShellQuote(phrase.JSON(patch))
+	return finding.Command("kubectl patch "+application+" --type merge -p", phrase.JSON(patch))
 }
 
 func inNamespace(namespace string) string {
@@ -175,7 +174,7 @@ func (o Object) statefulSet() string {
 }
 
 // resizeCommands grow the claims that exist, and delete the StatefulSet. A claim cannot shrink.
-func (o Object) resizeCommands() (commands []string) {
+func (o Object) resizeCommands() (commands []finding.Advice) {
 	from, to := ordinals(o.Before)
 	for _, r := range o.resizes() {
 		var claims []string
@@ -187,27 +186,23 @@ func (o Object) resizeCommands() (commands []string) {
 		}
 	}
 	// Without --cascade=orphan, the pods would stop, and a retention policy could delete the claims.
-	return append(commands, "kubectl delete "+o.statefulSet()+" --cascade=orphan")
+	return append(commands, finding.Command("kubectl delete "+o.statefulSet()+" --cascade=orphan"))
 }
 
 // patchClaimsCommand requests another size for existing claims.
-func patchClaimsCommand(namespace string, claims []string, size string) string {
-	words := []string{"kubectl patch pvc" + inNamespace(namespace)}
-	for _, claim := range claims {
-		words = append(words, finding.ShellQuote(claim))
-	}
+func patchClaimsCommand(namespace string, claims []string, size string) finding.Advice {
 	patch := phrase.JSON(object{"spec": object{"resources": object{"requests": object{"storage": size}}}})
-	return strings.Join(append(words, "-p", finding.ShellQuote(patch)), " ")
+	return finding.Command("kubectl patch pvc"+inNamespace(namespace), claims...).With("-p", patch)
 }
 
 // checkCommands fail unless the StatefulSet comes back with its new sizes. By default, Argo CD pauses for at most 80
 // seconds between two retries.
-func (o Object) checkCommands() []string {
+func (o Object) checkCommands() []finding.Advice {
 	wait := "kubectl wait " + o.statefulSet()
-	commands := []string{wait + " --for=create --timeout=2m"}
+	commands := []finding.Advice{finding.Command(wait, "--for=create", "--timeout=2m")}
 	for _, r := range o.resizes() {
 		field := fmt.Sprintf("'{.spec.volumeClaimTemplates[%d].spec.resources.requests.storage}'", r.index)
-		commands = append(commands, wait+" --for=jsonpath="+field+"="+r.size+" --timeout=10s")
+		commands = append(commands, finding.Command(wait+" --for=jsonpath="+field+"="+r.size, "--timeout=10s"))
 	}
 	return commands
 }

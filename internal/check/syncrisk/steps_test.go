@@ -87,7 +87,7 @@ func TestSteps(t *testing.T) {
 			synced := Assessment{Objects: c.objects}
 			var got []string
 			for _, command := range slices.Concat(synced.Steps(State{App: app, Cluster: c.cluster}, false).ByObject...) {
-				got = append(got, strings.TrimPrefix(command, "kubectl "))
+				got = append(got, strings.TrimPrefix(command.String(), "kubectl "))
 			}
 			if diff := cmp.Diff(c.want, got); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)

@@ -3,6 +3,7 @@ package controllerstatus
 import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // Reason is a code that stands beside a message, for scripts. A released code never changes.
@@ -44,7 +45,7 @@ type Lag struct {
 	Reason  Reason `json:"reason"`
 	Message string `json:"message"`
 	// Next is the fix. It is empty if the Application's own status gives the cause.
-	Next string `json:"next,omitempty"`
+	Next finding.Advice `json:"next,omitempty"`
 	// Synced is the result of SyncedOf at the time, if a further sync can end the lag. A reader that finds another result
 	// is ahead of the controller.
 	Synced string `json:"synced,omitempty"`

@@ -72,7 +72,7 @@ func nulls(tree map[string]any) map[string]any {
 	return out
 }
 
-func (r Reader) addFileFinding(f argocd.ValueFile, severity finding.Severity, message, next string) {
+func (r Reader) addFileFinding(f argocd.ValueFile, severity finding.Severity, message string, next finding.Advice) {
 	r.Add(finding.Finding{Rule: argocd.RuleValueFiles, Severity: severity, File: r.Application.File, Line: r.Application.Line, Path: f.At, Message: message, Next: next})
 }
 

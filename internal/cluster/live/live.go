@@ -107,7 +107,7 @@ func contextError(ctx context.Context) error {
 	return nil
 }
 
-func (r Reader) block(rule, message, next string) {
+func (r Reader) block(rule, message string, next finding.Advice) {
 	r.Add(finding.Finding{Rule: rule, Severity: finding.Error, Message: message, Next: next})
 }
 

@@ -44,12 +44,12 @@ func (r Reader) release(ctx context.Context) (*values.Document, error) {
 		if errors.Is(err, cluster.ErrNoRelease) {
 			hint = "; or copy them from: HELM_DRIVER=configmap helm get values " + r.ID.Release + " -n " + r.ID.Namespace
 		}
-		r.block(RuleNone, "no inline values: "+err.Error(), next+hint)
+		r.block(RuleNone, "no inline values: "+err.Error(), finding.Prose(next+hint))
 		return nil, nil
 	case err != nil:
 		return nil, err
 	}
-	warn := func(message, next string) {
+	warn := func(message string, next finding.Advice) {
 		r.Add(finding.Finding{Rule: RuleRelease, Severity: finding.Warning, Message: message, Next: next})
 	}
 	warn(fmt.Sprintf("no inline values; using those of Helm release %s, revision %d", r.ID, release.Revision),

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"net/url"
 	"slices"
-	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
@@ -71,16 +70,16 @@ func (b Branch) String() string {
 	return argocd.RedactURL(b.URL) + " at " + argocd.ShortRevision(b.Revision)
 }
 
-// SwitchCommand returns the command that takes a clone from an old branch to this one. The first argument starts git there.
-func (b Branch) SwitchCommand(git string, old Branch) string {
-	var commands []string
+// SwitchCommand returns the commands that take the clone in a folder from an old branch to this one.
+func (b Branch) SwitchCommand(dir string, old Branch) finding.Advice {
+	var commands []finding.Advice
 	if (Branch{b.URL, "HEAD"}).Differs(old) {
-		commands = append(commands, git+" remote set-url origin "+finding.ShellQuote(argocd.RedactURL(b.URL)))
+		commands = append(commands, finding.Git(dir, "remote", "set-url", "origin", argocd.RedactURL(b.URL)))
 	}
 	if (Branch{"", b.Revision}).Differs(old) {
-		commands = append(commands, git+" fetch", git+" switch "+finding.ShellQuote(argocd.ShortRevision(b.Revision)))
+		commands = append(commands, finding.Git(dir, "fetch"), finding.Git(dir, "switch", argocd.ShortRevision(b.Revision)))
 	}
-	return strings.Join(append(commands, git+" pull"), " && ")
+	return finding.JoinAdvice(" && ", append(commands, finding.Git(dir, "pull"))...)
 }
 
 // Revision returns the commit of its first source that an Application was last compared with, or "".

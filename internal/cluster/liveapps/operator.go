@@ -8,6 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // A running apl-operator reapplies every Application about every five minutes, which can undo a change. Each command
@@ -24,8 +25,8 @@ func IsOperator(id app.ID) bool {
 // OperatorState is the result of the check.
 type OperatorState struct {
 	cluster.Operator
-	Active bool   // the operator is running, or its state is unknown
-	Pause  string // the commands that pause the operator
+	Active bool           // the operator is running, or its state is unknown
+	Pause  finding.Advice // the commands that pause the operator
 }
 
 // CheckOperator returns the operator's state from a Deployment and Applications that the caller has read.

@@ -128,7 +128,7 @@ func testFields(t *testing.T, server *installer, helm string) {
 // stuckIs checks that the cause and the command of what needs a person have some texts, or that nothing needs one.
 func (r release) stuckIs(remaining livefields.Remaining, cause, command string) {
 	r.t.Helper()
-	for got, want := range map[string]string{remaining.Stuck.Cause(): cause, remaining.Stuck.Command(): command} {
+	for got, want := range map[string]string{remaining.Stuck.Cause(): cause, remaining.Stuck.Command().String(): command} {
 		if want = strings.ReplaceAll(want, "NAMESPACE", r.namespace); !strings.Contains(got, want) || (want == "" && got != "") {
 			r.t.Errorf("got %q, want %q", got, want)
 		}

@@ -117,12 +117,12 @@ func (k Kept) Without(object map[string]any) map[string]any {
 }
 
 // Command returns the kubectl command that removes the kept fields.
-func (k Kept) Command() string {
+func (k Kept) Command() finding.Advice {
 	patch := removing(k.fields)
 	if guard, isNeeded := k.guard(); isNeeded {
 		patch = slices.Insert(patch, 0, guard)
 	}
-	return "kubectl patch " + k.arguments() + " --type json -p " + finding.ShellQuote(phrase.JSON(patch))
+	return finding.Command("kubectl patch "+k.arguments()+" --type json -p", phrase.JSON(patch))
 }
 
 // arguments returns the arguments of kubectl that select the object.

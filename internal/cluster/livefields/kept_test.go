@@ -93,7 +93,7 @@ func (r release) keptInDryRun(text, ignored string) livefields.Kept {
 // runCommand sends the patch of the printed command. The object must then have lost exactly the kept fields, and a second run
 // must fail.
 func (r release) runCommand(kept livefields.Kept, text string) {
-	_, quoted, _ := strings.Cut(kept.Command(), " --type json -p ")
+	_, quoted, _ := strings.Cut(kept.Command().String(), " --type json -p ")
 	var patch []cluster.Operation
 	r.check(json.Unmarshal([]byte(strings.Trim(quoted, "'")), &patch))
 	live := r.live(text)

@@ -30,7 +30,10 @@ type Remaining struct {
 }
 
 // Leftovers describes removed fields and objects.
-type Leftovers struct{ causes, commands []string }
+type Leftovers struct {
+	causes   []string
+	commands []finding.Advice
+}
 
 // Cause names the leftovers in a clause, or returns "" if there are none.
 func (l Leftovers) Cause() string {
@@ -42,8 +45,8 @@ func (l Leftovers) Cause() string {
 
 // Command returns the shell command that removes the leftovers without a hand-over, or "" if there are none. One sync serves
 // all objects of an app.
-func (l Leftovers) Command() string {
-	return strings.Join(slices.Compact(slices.Clone(l.commands)), " && ")
+func (l Leftovers) Command() finding.Advice {
+	return finding.JoinAdvice(" && ", slices.Compact(slices.Clone(l.commands))...)
 }
 
 // FindRemaining reads the objects of some removals, which are by the names of the live Applications.
@@ -89,10 +92,10 @@ func (c removalCheck) describe(left leftover, found *Remaining) {
 		found.Notices = append(found.Notices, "the cluster keeps "+cause)
 		return
 	}
-	var command string
+	var command finding.Advice
 	switch {
 	case len(left.fields) == 0:
-		command = "kubectl delete " + left.arguments()
+		command = finding.Command("kubectl delete " + left.arguments())
 	case left.remedy == bySync && obstacle != "":
 		command = syncCommand(c.application)
 	default:
@@ -103,7 +106,7 @@ func (c removalCheck) describe(left leftover, found *Remaining) {
 		list = &found.Stuck
 	}
 	list.causes = append(list.causes, cause)
-	list.commands = append(list.commands, c.mask(command))
+	list.commands = append(list.commands, command.Map(c.mask))
 	found.NeedsHandOver = found.NeedsHandOver || left.remedy == byHandOver
 }
 
@@ -134,9 +137,9 @@ func (c removalCheck) obstacleOf(left leftover) string {
 
 // syncCommand returns the kubectl command that syncs an app without pruning. An operation does not inherit the options of
 // the sync policy.
-func syncCommand(a *argocd.Application) string {
+func syncCommand(a *argocd.Application) finding.Advice {
 	operation := map[string]any{"operation": map[string]any{"sync": map[string]any{"syncOptions": a.PolicyOptions()}}}
-	return "kubectl patch " + cluster.KubectlArguments(a.Namespace(), a.Name()) + " --type merge -p " + finding.ShellQuote(phrase.JSON(operation))
+	return finding.Command("kubectl patch "+cluster.KubectlArguments(a.Namespace(), a.Name())+" --type merge -p", phrase.JSON(operation))
 }
 
 // String names the fields and their object, or only the object.

@@ -85,13 +85,12 @@ func Foreign(a *argocd.Application) bool {
 }
 
 // Command returns the kubectl command that releases Applications.
-func Command(namespace string, names ...string) string {
+func Command(namespace string, names ...string) finding.Advice {
 	var quoted []string
 	for _, name := range names {
 		quoted = append(quoted, finding.ShellQuote(name))
 	}
-	return "kubectl annotate applications.argoproj.io " + strings.Join(quoted, " ") + " -n " + namespace +
-		" " + argocd.SkipReconcile + "- " + argocd.Paused + "-"
+	return finding.Command("kubectl annotate applications.argoproj.io "+strings.Join(quoted, " "), "-n", namespace, argocd.SkipReconcile+"-", argocd.Paused+"-")
 }
 
 func annotations(a *argocd.Application) map[string]any {

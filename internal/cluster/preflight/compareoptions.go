@@ -14,7 +14,7 @@ import (
 
 // stallRemedy returns a command that sets ignoreResourceStatusField in argocd-cm and keeps the other compare options.
 // If the platform's argocd app manages the options, the command sets a Helm value, because a sync would undo a patch.
-func (c *checker) stallRemedy() string {
+func (c *checker) stallRemedy() finding.Advice {
 	const key = argocd.CompareOptionsKey
 	current := ""
 	owner := argocd.CompareOptionsOwner(c.Applications)
@@ -27,10 +27,10 @@ func (c *checker) stallRemedy() string {
 	}
 	options := argocd.WithStatus(current)
 	if owner != nil {
-		return "after the move: kubectl apl values argocd/argocd --fetch --push --set-string " + setOptions(options)
+		return "after the move: " + finding.Command("kubectl apl values argocd/argocd --fetch --push --set-string "+setOptions(options))
 	}
 	patch := "data: {" + key + ": " + strconv.Quote(argocd.CompareOptionsText(options)) + "}"
-	command := "kubectl patch configmap argocd-cm -n " + argocd.Namespace + " --type merge -p " + finding.ShellQuote(patch)
+	command := finding.Command("kubectl patch configmap argocd-cm -n", argocd.Namespace, "--type", "merge", "-p", patch)
 	if unread {
 		return "if argocd-cm has no " + key + " yet: " + command
 	}

@@ -48,21 +48,22 @@ func (c *checker) operator() {
 		if severity == finding.Info {
 			severity = finding.Warning // warn that the check could not run
 		}
-		c.add(severity, RuleOperatorBlind, "ask an admin to check, and pause it before you push: "+o.Pause+accept,
+		c.add(severity, RuleOperatorBlind, "ask an admin to check, and pause it before you push: "+o.Pause.ForOthers()+finding.Prose(accept),
 			"%s", o.Message(""))
 	case o.Running():
-		c.add(severity, RuleOperator, "pause it before you push: "+o.Pause+accept, "%s", o.Message(operatorEffect))
+		c.add(severity, RuleOperator, "pause it before you push: "+o.Pause+finding.Prose(accept), "%s", o.Message(operatorEffect))
 	case o.Found && c.OperatorMakesIt && !c.rootIsLive():
 		resume := "hand over all -artifacts Applications and resume it: "
 		if c.AppsOnly {
 			resume = "resume it: "
 		}
-		c.add(finding.Warning, RulePaused, "run kubectl apl bootstrap after the push, or "+resume+argocd.ResumeOperator,
+		c.add(finding.Warning, RulePaused, "run "+finding.Command("kubectl apl bootstrap")+
+			" after the push, or "+finding.Prose(resume)+argocd.ResumeOperator(),
 			"apl-operator is paused and will not create the root app %s", c.RootApp)
 	case o.Found:
-		c.add(finding.Info, RulePaused, "resume it after the migration: "+argocd.ResumeOperator, "apl-operator is paused")
+		c.add(finding.Info, RulePaused, "resume it after the migration: "+argocd.ResumeOperator(), "apl-operator is paused")
 	case c.OperatorMakesIt && !c.rootIsLive():
-		c.add(finding.Warning, RuleNoOperator, "check --context, or create the root app with kubectl apl bootstrap",
+		c.add(finding.Warning, RuleNoOperator, "check --context, or create the root app with "+finding.Command("kubectl apl bootstrap"),
 			"Deployment apl-operator/apl-operator not found, so %s will not be created", c.RootApp)
 	}
 }

@@ -23,7 +23,7 @@ func (c *checker) overlaps() {
 		}
 		if owned > 0 && a.Name() != c.RootApp {
 			c.add(finding.Error, RuleOverlap,
-				"remove the path from "+a.Name()+" (path, directory.recurse or directory.exclude), or pass --root-app="+a.Name(),
+				finding.Prose("remove the path from "+a.Name()+" (path, directory.recurse or directory.exclude), or pass --root-app="+a.Name()),
 				"Application %s syncs %s that the root app %s would also sync", a.Name(), finding.Count(owned, "file"), c.RootApp)
 		}
 		if read > 0 {

@@ -25,7 +25,7 @@ func (c *checker) owners() {
 	for i, m := range managers {
 		if i == maxManagers {
 			c.add(finding.Warning, RuleSourceOwner,
-				"list them: kubectl get applications.argoproj.io -n argocd -o yaml --show-managed-fields",
+				"list them: "+finding.Command("kubectl get applications.argoproj.io -n argocd -o yaml --show-managed-fields"),
 				"%s own spec.source of some apps", finding.Count(len(managers)-i, "more field manager"))
 			return
 		}
@@ -47,7 +47,7 @@ func (c *checker) owner(m argocd.Manager, apps []*argocd.Application) {
 	severity, next := k.severity, k.next
 	if m.Name == argocd.FieldManager {
 		if parents := c.parents(apps); parents != "" {
-			next = "owned by " + parents + ": " + next
+			next = finding.Prose("owned by "+parents+": ") + next
 		}
 	}
 	operation := ""
@@ -80,8 +80,9 @@ func (c *checker) withoutManagedFields() (n int) {
 
 // behavior describes how a field manager treats a field that it owns, and how to stop it.
 type behavior struct {
-	severity    finding.Severity
-	means, next string
+	severity finding.Severity
+	means    string
+	next     finding.Advice
 }
 
 // OperatorManager is the field manager of apl-operator.
@@ -93,8 +94,8 @@ type Writer struct {
 	// Again is true if the manager is expected to write the field again, which reverts changes by others.
 	Again bool `json:"again"`
 	// Means explains which program the manager is and when it writes. Next explains how to stop it, and may be empty.
-	Means string `json:"means"`
-	Next  string `json:"next,omitempty"`
+	Means string         `json:"means"`
+	Next  finding.Advice `json:"next,omitempty"`
 }
 
 // WriterOf describes a field manager, based on the names that well-known programs use. An unknown manager is assumed to

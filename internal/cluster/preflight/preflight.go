@@ -93,7 +93,7 @@ type checker struct {
 	findings []finding.Finding
 }
 
-func (c *checker) add(severity finding.Severity, rule, next, format string, args ...any) {
+func (c *checker) add(severity finding.Severity, rule string, next finding.Advice, format string, args ...any) {
 	c.findings = append(c.findings, finding.Finding{Rule: rule, Severity: severity, Message: fmt.Sprintf(format, args...), Next: next})
 }
 
@@ -101,10 +101,10 @@ func (c *checker) add(severity finding.Severity, rule, next, format string, args
 func (c *checker) reportUnchecked() {
 	if c.Cluster == nil {
 		what := "apl-operator, Argo CD's version, settings, repositories and AppProjects"
-		next := "omit -f to read the cluster"
+		next := finding.Prose("omit -f to read the cluster")
 		if c.withoutManagedFields() == len(c.Moving) && len(c.Moving) > 0 {
 			what += ", and who owns spec.source"
-			next += "; or record with kubectl get applications.argoproj.io -A -o yaml --show-managed-fields"
+			next += "; or record with " + finding.Command("kubectl get applications.argoproj.io -A -o yaml --show-managed-fields")
 		}
 		c.add(finding.Info, RuleUnknown, next, "not checked without a cluster: %s", what)
 		return

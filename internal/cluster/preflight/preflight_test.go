@@ -127,7 +127,7 @@ func check(t *testing.T, cases map[string]scenario) {
 			if diff := cmp.Diff(tc.want, summary(got)); diff != "" {
 				t.Errorf("%s: (-want +got)\n%s", tc.reason, diff)
 			}
-			if tc.next != "" && (len(got) == 0 || !strings.Contains(got[0].Next, tc.next)) {
+			if tc.next != "" && (len(got) == 0 || !strings.Contains(got[0].Next.String(), tc.next)) {
 				t.Errorf("%s: the next step lacks %q: %+v", tc.reason, tc.next, got)
 			}
 		})

@@ -55,7 +55,7 @@ func (c *checker) projects() {
 		if len(members) == 0 || project.Permits(c.ValuesRepoURL) {
 			continue
 		}
-		c.add(severity, RuleProject, "add the URL to spec.sourceRepos of AppProject "+project.Name+", or leave those apps out",
+		c.add(severity, RuleProject, finding.Prose("add the URL to spec.sourceRepos of AppProject "+project.Name+", or leave those apps out"),
 			"AppProject %s (used by %s) does not permit the values repo %s%s",
 			project.Name, nameList(members), argocd.RedactURL(c.ValuesRepoURL), but)
 	}
@@ -67,7 +67,8 @@ func (c *checker) windows(project argocd.Project, members []string) {
 	if c.Push {
 		severity = finding.Warning
 	}
-	c.add(severity, RuleWindows, "push while syncs are allowed (argocd proj windows list "+project.Name+"), then check kubectl apl status",
+	c.add(severity, RuleWindows, finding.Prose("push while syncs are allowed (argocd proj windows list "+project.Name+"), then check ")+
+		finding.Command("kubectl apl status"),
 		"AppProject %s (used by %s) has %s, so a push may not be synced",
 		project.Name, nameList(members), finding.Count(project.SyncWindows, "sync window"))
 }

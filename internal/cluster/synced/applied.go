@@ -7,6 +7,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // AwaitApplied refreshes the root app, and waits until the named Application is as the head of the branch defines it.
@@ -25,7 +26,7 @@ func AwaitApplied(ctx context.Context, push Push, name string, timeout time.Dura
 		isTrusted = isTrusted && r.root.Compared()
 		switch {
 		case !isTrusted:
-			return r.unread().because(causeOf(r.root)), r.retry(ctx, r.root)
+			return r.unread().because(finding.Prose(causeOf(r.root))), r.retry(ctx, r.root)
 		case isOutOfSync(r.root, name):
 			return syncState(r.root).after("the root app " + r.RootApp + " has not applied the file of " + name + ", and "), nil
 		}

@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -52,7 +53,8 @@ func (w *waiter) checkAppsAt(ctx context.Context, tip string, names []string) (p
 		}
 		if !result.isDone() {
 			awaited[result.awaited] = append(awaited[result.awaited], name)
-			explained[result.explained] = append(explained[result.explained], name)
+			why := result.explained.String()
+			explained[why] = append(explained[why], name)
 			ready--
 			allFinal = allFinal && result.final
 		}
@@ -61,9 +63,9 @@ func (w *waiter) checkAppsAt(ctx context.Context, tip string, names []string) (p
 		return pending{}, nil
 	}
 	count := fmt.Sprintf(" (%d of %d apps are ready)", ready, len(names))
-	summary := pending{awaited: byState(awaited) + count, explained: byState(explained) + count}
+	summary := pending{awaited: byState(awaited) + count, explained: finding.Prose(byState(explained) + count)}
 	if allFinal {
-		return pending{}, fmt.Errorf("%w: %s", ErrStuck, summary.explained)
+		return pending{}, finding.Errorf("%w: %s", ErrStuck, summary.explained)
 	}
 	return summary, nil
 }
@@ -142,7 +144,7 @@ func (w *waiter) checkApp(ctx context.Context, tip, name string, a *argocd.Appli
 	case refreshing:
 		return refreshPending, nil
 	case !values.Equal(sources(a.Object(), "status", "sync", "comparedTo"), want):
-		return awaiting("is not compared with its new sources yet").because(causeOf(a)), nil
+		return awaiting("is not compared with its new sources yet").because(finding.Prose(causeOf(a))), nil
 	}
 	return w.confirm(ctx, a, before)
 }
@@ -157,7 +159,7 @@ func (w *waiter) notApplied() pending {
 
 // lasting returns a final state.
 func lasting(state, detail string) pending {
-	result := awaiting(state).because(detail)
+	result := awaiting(state).because(finding.Prose(detail))
 	result.final = true
 	return result
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // confirmation is what a waiter has learned from the refreshes of one Application.
@@ -58,7 +59,7 @@ func (w *waiter) confirm(ctx context.Context, a, before *argocd.Application) (pe
 }
 
 func refused(refusal Refusal) pending {
-	return pending{awaited: "its diff has failed, and is tried again", explained: refusal.String(), final: refusal.Final}
+	return pending{awaited: "its diff has failed, and is tried again", explained: finding.Prose(refusal.String()), final: refusal.Final}
 }
 
 // retry asks for another refresh, ever less often. The cause of a refusal can pass, as when another app brings a CRD.

@@ -91,19 +91,19 @@ func (f *RootFailure) IsStall() bool { return f != nil && f.Stalled != nil }
 func (f *RootFailure) stalledList() string { return phrase.List(f.Stalled, 3) }
 
 // Step returns what a person can do about the failure. It ends in a command.
-func (f *RootFailure) Step() string {
+func (f *RootFailure) Step() finding.Advice {
 	switch {
 	case f.IsStall():
 		return f.resetCommand()
 	case f.HasEnded:
 		return "fix the cause; if that takes no commit, let Argo CD try again: " + f.resetCommand()
 	}
-	return "kubectl describe applications.argoproj.io " + finding.ShellQuote(f.root.Name()) + " -n " + f.root.Namespace()
+	return finding.Command("kubectl describe applications.argoproj.io", f.root.Name(), "-n", f.root.Namespace())
 }
 
 // resetCommand returns the command that drops the last comparison and the record of the last sync, so that Argo CD writes
 // them anew. The root app comes last. It then compares without its cache, and tries a failed sync again at once.
-func (f *RootFailure) resetCommand() string {
+func (f *RootFailure) resetCommand() finding.Advice {
 	var names []string
 	for _, name := range slices.Concat(f.Stalled, []string{f.root.Name()}) {
 		names = append(names, finding.ShellQuote(name))
@@ -113,5 +113,5 @@ func (f *RootFailure) resetCommand() string {
 		status[key] = nil
 	}
 	patch := finding.ShellQuote(phrase.JSON(map[string]any{"status": status}))
-	return "kubectl patch applications.argoproj.io " + strings.Join(names, " ") + " -n " + f.root.Namespace() + " --type merge -p " + patch
+	return finding.Command("kubectl patch applications.argoproj.io " + strings.Join(names, " ") + " -n " + f.root.Namespace() + " --type merge -p " + patch)
 }

@@ -85,7 +85,7 @@ func TestRootFailureOf(t *testing.T) {
 			if !strings.Contains(failure.Cause, test.cause) || strings.Contains(failure.Cause, "otter") {
 				t.Errorf("got the cause %q, want %q and no password", failure.Cause, test.cause)
 			}
-			if !strings.Contains(failure.Step(), test.step) {
+			if !strings.Contains(failure.Step().String(), test.step) {
 				t.Errorf("got the step %q, want %q", failure.Step(), test.step)
 			}
 		})

@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // The waits refresh Applications after a push. Without a refresh, Argo CD keeps using the previous commit until its next
@@ -137,7 +138,7 @@ func (w *waiter) wait(ctx context.Context, timeout time.Duration, check func(con
 		}
 		shown := state.awaited
 		if w.round-progressAt >= max(patience, state.usual) {
-			shown = state.explained
+			shown = state.explained.String()
 		}
 		w.progress(Waiting+shown, 0, 0)
 		return false, nil
@@ -148,7 +149,7 @@ func (w *waiter) wait(ctx context.Context, timeout time.Duration, check func(con
 	case err != nil:
 		return fmt.Errorf("wait for Argo CD: %w", err)
 	case !done:
-		return fmt.Errorf("%w after %s waiting for Argo CD: %s", ErrTimeout, timeout, state.explained)
+		return finding.Errorf("%w after %s waiting for Argo CD: %s", ErrTimeout, timeout, state.explained)
 	}
 	return nil
 }
@@ -158,7 +159,8 @@ func (w *waiter) checkRoot(ctx context.Context) (state pending, err error) {
 	case err != nil, w.root == nil && w.RootOptional:
 		return pending{}, err
 	case w.root == nil:
-		state = awaiting("does not exist; apl-operator creates it within about five minutes").because("if that does not run, run kubectl apl bootstrap")
+		state = awaiting("does not exist; apl-operator creates it within about five minutes").because("if that does not run, run " +
+			finding.Command("kubectl apl bootstrap"))
 		state.usual = operatorPatience
 	case w.root.Deleting():
 		state = awaiting("is being deleted")
@@ -174,7 +176,7 @@ func (w *waiter) follow(ctx context.Context, a *argocd.Application) (pending, er
 	read := revisions(a.Object(), "status", "sync")
 	switch tip, err := w.containing(ctx, read); {
 	case err != nil: // keep waiting: the git server may be one of the restarting apps
-		return awaiting("is at a commit that cannot be checked yet").because(err.Error()), ctx.Err()
+		return awaiting("is at a commit that cannot be checked yet").because(finding.MessageOf(err)), ctx.Err()
 	case tip == "":
 		return w.unreadState(a), w.refresh(ctx, a)
 	case !a.Syncing():
@@ -186,7 +188,7 @@ func (w *waiter) follow(ctx context.Context, a *argocd.Application) (pending, er
 		syncing = slices.Concat(syncing, revisions(a.Object(), "status", "operationState", "syncResult"))
 	}
 	if tip, _ := w.containing(ctx, syncing); tip == "" { // a commit that cannot be checked counts as older
-		return awaiting("is still syncing an older commit").because(causeOf(a)), nil
+		return awaiting("is still syncing an older commit").because(finding.Prose(causeOf(a))), nil
 	}
 	return pending{}, nil
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // revisions returns the revisions at a path of an Application. Argo CD fills in "revisions" for spec.sources and
@@ -30,19 +31,20 @@ func revisions(object map[string]any, path ...string) (out []string) {
 // pending describes what a wait is waiting for. It is zero if nothing is.
 type pending struct {
 	// awaited is all that a healthy wait shows. explained adds Argo CD's message, and the advice for a fault.
-	awaited, explained string
+	awaited   string
+	explained finding.Advice
 	// final is true if the state lasts until a person acts.
 	final bool
 	// usual is for how many checks the state can last without a fault, if that is more than patience.
 	usual int
 }
 
-func awaiting(state string) pending { return pending{awaited: state, explained: state} }
+func awaiting(state string) pending { return pending{awaited: state, explained: finding.Prose(state)} }
 
 func (p pending) isDone() bool { return p.awaited == "" }
 
 // because adds a cause or advice, unless that is empty.
-func (p pending) because(detail string) pending {
+func (p pending) because(detail finding.Advice) pending {
 	if detail != "" {
 		p.explained += " (" + detail + ")"
 	}
@@ -53,20 +55,20 @@ func (p pending) because(detail string) pending {
 func (p pending) after(text string) pending {
 	if !p.isDone() {
 		p.awaited = text + p.awaited
-		p.explained = text + p.explained
+		p.explained = finding.Prose(text) + p.explained
 	}
 	return p
 }
 
 // explain returns the cause of a root app's failure, and the next step. For a stall, it reads the other apps to name them all.
-func (w *waiter) explain(ctx context.Context, failure *RootFailure) string {
+func (w *waiter) explain(ctx context.Context, failure *RootFailure) finding.Advice {
 	subject := "the root app " + w.RootApp + " "
 	if !failure.IsStall() {
-		return subject + failure.Cause + " [root-app-failing]; " + failure.Step()
+		return finding.Prose(subject+failure.Cause+" [root-app-failing]; ") + failure.Step()
 	}
 	apps, _ := w.Cluster.Applications(ctx, cluster.ListOptions{Namespace: w.Namespace}) // Without them, the step names one app.
 	stall := RootFailureOf(w.root, apps)
-	return subject + stall.Cause + " [root-app-stalls]; end the stall with: " + stall.Step()
+	return finding.Prose(subject+stall.Cause+" [root-app-stalls]; end the stall with: ") + stall.Step()
 }
 
 // orStall returns a state as it is, unless the root app has stalled. Then only the step that ends the stall can help.
@@ -94,17 +96,18 @@ func (w *waiter) checkRootSync(ctx context.Context) (pending, error) {
 }
 
 // rootGaveUpError matches ErrStuck, whose own words would deny that the values have arrived.
-type rootGaveUpError string
+type rootGaveUpError finding.Advice
 
-func (e rootGaveUpError) Error() string { return string(e) }
-func (rootGaveUpError) Unwrap() error   { return ErrStuck }
+func (e rootGaveUpError) Error() string          { return e.Advice().String() }
+func (e rootGaveUpError) Advice() finding.Advice { return finding.Advice(e) }
+func (rootGaveUpError) Unwrap() error            { return ErrStuck }
 
 const checkController = "check that argocd-application-controller runs"
 
 func (w *waiter) unreadState(a *argocd.Application) pending {
 	state := awaiting(fmt.Sprintf("has not read commit %.10s", w.Commit))
 	if why := causeOf(a); why != "" {
-		return state.because(why)
+		return state.because(finding.Prose(why))
 	}
 	if a.Annotation(argocd.Refresh) != "" {
 		return state.because("its refresh is pending; " + checkController)
@@ -113,7 +116,7 @@ func (w *waiter) unreadState(a *argocd.Application) pending {
 	if folders := a.Directories(); !ok && len(folders) > 0 {
 		url, revision = folders[0].RepoURL, folders[0].Revision
 	}
-	return state.because(fmt.Sprintf("it reads %s at %s; check that the push went there", argocd.RedactURL(url), revision))
+	return state.because(finding.Advicef("it reads %s at %s; check that the push went there", argocd.RedactURL(url), revision))
 }
 
 // syncState describes an Application that is not fully synced.
@@ -121,13 +124,13 @@ func syncState(a *argocd.Application) pending {
 	status := cmp.Or(a.Reported().Sync, "Unknown")
 	switch {
 	case a.Syncing():
-		return awaiting("is syncing").because(causeOf(a))
+		return awaiting("is syncing").because(finding.Prose(causeOf(a)))
 	case status == "OutOfSync" && !a.Automated():
 		return awaiting("is OutOfSync (auto-sync is off; sync it)")
 	case status == "OutOfSync" && causeOf(a) == "":
-		return awaiting("is OutOfSync").because("no sync has started; it may wait for a sync window of AppProject " + a.Project())
+		return awaiting("is OutOfSync").because(finding.Prose("no sync has started; it may wait for a sync window of AppProject " + a.Project()))
 	}
-	return awaiting("is " + status).because(causeOf(a))
+	return awaiting("is " + status).because(finding.Prose(causeOf(a)))
 }
 
 // causeOf returns Argo CD's error or operation message, masked, or "".

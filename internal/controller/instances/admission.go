@@ -174,7 +174,7 @@ func (a *Admission) operation(ctx context.Context, request admission.Request, ol
 	}
 	if by := o.Spec.Approvals.ApprovedBy; by != "" && (old == nil || old.Spec.Approvals.ApprovedBy != by) {
 		const path = "spec.approvals.approvedBy"
-		p.Refuse(by != user.Username, path, "must be your own user name", "write "+user.Username)
+		p.Refuse(by != user.Username, path, "must be your own user name", finding.Prose("write "+user.Username))
 		p.Refuse(!may("approve", ops.Group, "operations", o.Name), path,
 			"you may not approve operations."+ops.Group+" in namespace "+o.Namespace, "ask an approver")
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/random"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // maxMissing limits the fields and objects that the end of a wait names.
@@ -50,7 +51,7 @@ func (a *arrival) look(ctx context.Context, client *cluster.Client, repo *gitrep
 	if missing != "" && a.checker.LacksSettings {
 		missing += "; argocd-cm may ignore that, but you may not get it"
 	}
-	return move.Seen{Missing: phrase.Join("; ", missing, found.next), Unconfirmed: phrase.List(found.unread, maxMissing)}, nil
+	return move.Seen{Missing: finding.JoinAdvice("; ", finding.Prose(missing), found.next), Unconfirmed: phrase.List(found.unread, maxMissing)}, nil
 }
 
 // prepare reads Argo CD's settings and renders the apps, which only the first look has to do.
@@ -72,7 +73,7 @@ type lacks struct {
 	// missing describes each field that the cluster lacks, and unread each object that could not be read.
 	missing, unread []string
 	// next is the advice for the first missing field.
-	next string
+	next finding.Advice
 }
 
 // lookAt compares the change of one edited app with the cluster. It adds the missing fields and the unreadable objects to
@@ -106,15 +107,15 @@ func otherManagers(m livefields.Missing) []string {
 }
 
 // nextFor returns the advice for a field that the cluster lacks.
-func nextFor(m livefields.Missing, app string) string {
+func nextFor(m livefields.Missing, app string) finding.Advice {
 	others := otherManagers(m)
 	switch {
 	case slices.Contains(others, argocd.HelmManager): // Helm has run only once.
-		return "get the command that removes it with kubectl apl diff " + app + " --manifests --server-side"
+		return "get the command that removes it with " + finding.Command("kubectl apl diff", app, "--manifests", "--server-side")
 	case len(others) > 0:
 		return "make that manager leave the field alone"
 	}
-	return "see what a sync would do with kubectl apl diff " + app + " --manifests"
+	return "see what a sync would do with " + finding.Command("kubectl apl diff", app, "--manifests")
 }
 
 // describeMissing says how an object in the cluster differs from the pushed one. hidden masks the secrets in the text.

@@ -92,7 +92,7 @@ func KeysOf(unknown []finding.Finding) (keys []origin.Key) {
 		if err != nil {
 			at = nil // The finding's path was too long and is truncated.
 		}
-		keys = append(keys, origin.Key{At: at, File: f.File, Line: f.Line, Reason: f.Next})
+		keys = append(keys, origin.Key{At: at, File: f.File, Line: f.Line, Reason: f.Next.String()})
 	}
 	return keys
 }

@@ -47,7 +47,7 @@ type UnreadKey struct {
 	App  string `json:"app"`
 	Path string `json:"path"`
 	// Next may suggest another key.
-	Next string `json:"next,omitempty"`
+	Next finding.Advice `json:"next,omitempty"`
 }
 
 // EditApps makes the same edit in each named app, and previews the effect of all edits together. If several apps are named,
@@ -158,7 +158,7 @@ func (r Repo) editAll(ctx context.Context, plans []plannedEdit, request EditRequ
 		case err != nil:
 			return nil, err
 		case len(edited.Unknown) > 0 && hasSeveralApps:
-			edits.LeftAlone = append(edits.LeftAlone, UnreadKey{App: edited.App, Path: edited.Unknown[0].Path, Next: edited.Unknown[0].Reason})
+			edits.LeftAlone = append(edits.LeftAlone, UnreadKey{App: edited.App, Path: edited.Unknown[0].Path, Next: finding.Prose(edited.Unknown[0].Reason)})
 		default:
 			edits.Apps = append(edits.Apps, edited)
 			maps.Copy(all.texts, edited.acceptedTexts())

@@ -62,7 +62,7 @@ func leavesAt(a App, keys []values.Path) (leaves []values.Leaf) {
 }
 
 // FindingAt returns a finding about a key of the user's values.
-func FindingAt(a App, key values.Path, rule string, severity finding.Severity, message, next string) finding.Finding {
+func FindingAt(a App, key values.Path, rule string, severity finding.Severity, message string, next finding.Advice) finding.Finding {
 	f := finding.Finding{
 		Rule: rule, Severity: severity, App: a.Name, File: a.EditFile, Path: overridestate.ShownKey(a.Detector, key).String(),
 		Message: message, Next: next,
@@ -101,7 +101,7 @@ func (i *intent) keptNulls(ctx context.Context) (found []finding.Finding) {
 			kind := slices.MinFunc(ids, syncrisk.CompareIDs).Kind
 			found = append(found, FindingAt(i.app, leaf.Path, ruleNull, finding.Warning,
 				"a null removes only a default of the chart; this one reaches a "+kind+", where it can become an empty value or 0",
-				"remove the key with --remove "+finding.ShellQuote(overridestate.ShownKey(i.app.Detector, leaf.Path).String())))
+				finding.Prose("remove the key with --remove "+finding.ShellQuote(overridestate.ShownKey(i.app.Detector, leaf.Path).String()))))
 		}
 	}
 	return found

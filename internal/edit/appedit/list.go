@@ -58,9 +58,9 @@ type ListedOverride struct {
 	Removed bool                `json:"removed,omitempty"`
 	State   overridestate.State `json:"state"`
 	// NeedsAttention is true for a state that is a warning. Why explains the state, and Next answers it.
-	NeedsAttention bool   `json:"needsAttention"`
-	Why            string `json:"why,omitempty"`
-	Next           string `json:"next,omitempty"`
+	NeedsAttention bool           `json:"needsAttention"`
+	Why            string         `json:"why,omitempty"`
+	Next           finding.Advice `json:"next,omitempty"`
 	// LastChange is the last commit in which someone set the override. Updates that follow the platform do not count.
 	LastChange *history.Commit `json:"lastChange,omitempty"`
 }
@@ -88,7 +88,7 @@ type overrideLister struct {
 func (l *overrideLister) list(ctx context.Context, id app.ID) ([]ListedOverride, []finding.Finding) {
 	a, err := l.read(id)
 	if err != nil {
-		unreadable := valuesinput.Unreadable(err, "correct the file, and run kubectl apl validate")
+		unreadable := valuesinput.Unreadable(err, "correct the file, and run "+finding.Command("kubectl apl validate"))
 		unreadable.App = id.String()
 		return nil, []finding.Finding{unreadable}
 	}

@@ -87,7 +87,7 @@ func withChoices(a App, request valuesedit.Request) (valuesedit.Request, error) 
 	}
 	loaded, err := overridestate.Load(a.platform.files, a.split(), log)
 	if err != nil {
-		return request, fmt.Errorf("%w; %s", err, overridestate.Unreadable(a.ID, err).Next)
+		return request, finding.Errorf("%w; %s", err, overridestate.Unreadable(a.ID, err).Next)
 	}
 	request.Choices = loaded.Choices
 	request.Past = loaded.Past
@@ -276,7 +276,7 @@ func (r Repo) withChartAt(ctx context.Context, a App, version string) (App, erro
 	source.Revision = version
 	loaded, err := r.Charts.Chart(ctx, source)
 	if err != nil {
-		return App{}, fmt.Errorf("%s waits for the chart at %s: %w: %s", a.Name, version, err, move.NextForChart(err))
+		return App{}, finding.Errorf("%s waits for the chart at %s: %w: %s", a.Name, version, err, move.NextForChart(err))
 	}
 	r.Deps.Warn("%s waits for %s, so the edit is checked against that chart; the effect shown is for %s, which runs until reconcile or apl-controller upgrades the app",
 		a.Name, version, a.Source.TargetRevision)

@@ -1,6 +1,9 @@
 package appedit
 
-import "github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
+import (
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
 
 // This file has what package objects adds to the report of an edit.
 
@@ -30,7 +33,7 @@ type ObjectChange struct {
 	// OnlyMoved is true if all apps of a values repo were asked for. An app that is still inline has no files to edit.
 	OnlyMoved bool `json:"onlyMoved,omitempty"`
 	// Commands make the same edit by its keys.
-	Commands []string `json:"commands,omitempty"`
+	Commands []finding.Advice `json:"commands,omitempty"`
 	// Settings names the platform's own settings for the same purpose.
 	Settings []string `json:"settings,omitempty"`
 	// Template is the file with which the same command makes the whole change, because that template has all its images as
@@ -50,7 +53,7 @@ type MissedField struct {
 	Field  string `json:"field,omitempty"`
 	Reason string `json:"reason"`
 	// Next may be a command that helps.
-	Next string `json:"next,omitempty"`
+	Next finding.Advice `json:"next,omitempty"`
 	// Images holds the images in the field that do not move to their mirror.
 	Images []string `json:"images,omitempty"`
 	// Nameable holds the places that would take the field with --file.

@@ -54,7 +54,7 @@ func (h Hider) findings(found []finding.Finding) {
 		f := &found[i]
 		f.Path = h.Name(f.Path)
 		f.Message = h.Sentence(f.Message)
-		f.Next = h.Sentence(f.Next)
+		f.Next = f.Next.Map(h.Sentence)
 	}
 }
 

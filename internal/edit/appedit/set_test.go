@@ -91,7 +91,7 @@ func TestSet(t *testing.T) {
 			}
 			var commands []string
 			for _, command := range edits.Objects.Commands {
-				commands = append(commands, strings.TrimPrefix(command, "kubectl apl values "))
+				commands = append(commands, strings.TrimPrefix(command.String(), "kubectl apl values "))
 			}
 			fixture.Same(t, "the commands", commands, tc.commands)
 			fixture.Same(t, "the number of changed apps", len(edits.Changed()), len(tc.commands))

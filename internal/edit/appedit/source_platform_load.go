@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -107,7 +108,7 @@ func (r Repo) checkValueFiles(a App, files []string) error {
 		renamed := inventory.RenamedValueFile(layer.File, files)
 		switch {
 		case renamed == "":
-			r.Deps.Warn("%s is missing, so Argo CD cannot render the app; run kubectl apl validate", layer.File)
+			r.Deps.Warn("%s is missing, so Argo CD cannot render the app; run %s", layer.File, finding.Command("kubectl apl validate"))
 		case r.Writes && i == customLayer:
 			return fmt.Errorf("%s is missing, and %s may hold its overrides; rename that file, or remove it", layer.File, renamed)
 		default:
@@ -119,27 +120,27 @@ func (r Repo) checkValueFiles(a App, files []string) error {
 
 // loadChart returns the source of an app's chart, and the chart. With --skip-charts, it warns and returns a nil chart.
 func (r Repo) loadChart(ctx context.Context, a App) (argocd.Source, *chart.Chart, error) {
-	without := "see only its value files: kubectl apl values " + a.Name + " --skip-charts"
+	without := "see only its value files: " + finding.Command("kubectl apl values", a.Name, "--skip-charts")
 	if r.Charts == nil {
 		r.Deps.Warn("--skip-charts: the chart's defaults are not shown")
 		return argocd.Source{}, nil, nil
 	}
 	if a.Application == nil {
-		return argocd.Source{}, nil, fmt.Errorf("%s has no Application file, so its chart is unknown; %s", a.Name, without)
+		return argocd.Source{}, nil, finding.Errorf("%s has no Application file, so its chart is unknown; %s", a.Name, without)
 	}
 	source, err := a.Application.ChartSource()
 	if err != nil {
-		return source, nil, fmt.Errorf("%s: %w; %s", a.Name, err, without)
+		return source, nil, finding.Errorf("%s: %w; %s", a.Name, err, without)
 	}
 	for _, field := range render.InlineValues(source) {
-		r.Deps.Warn("helm.%s in the Application wins over these values; run kubectl apl validate", field)
+		r.Deps.Warn("helm.%s in the Application wins over these values; run %s", field, finding.Command("kubectl apl validate"))
 	}
 	loaded, err := r.Charts.Chart(ctx, live.ChartSource(source))
 	if errors.Is(err, chart.ErrOffline) {
-		return source, nil, fmt.Errorf("the chart of %s is missing: it is %w, and not in --charts; %s", a.Name, chart.ErrOffline, move.FetchCharts)
+		return source, nil, finding.Errorf("the chart of %s is missing: it is %w, and not in --charts; %s", a.Name, chart.ErrOffline, move.FetchCharts())
 	}
 	if err != nil {
-		return source, nil, fmt.Errorf("the chart of %s: %w; %s", a.Name, err, move.NextForChart(err))
+		return source, nil, finding.Errorf("the chart of %s: %w; %s", a.Name, err, move.NextForChart(err))
 	}
 	if err := loaded.Incomplete(); err != nil {
 		r.Deps.Warn("the defaults of subcharts are not shown: %v", err)

@@ -2,7 +2,6 @@ package appedit
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -22,7 +21,7 @@ func (r Repo) Try(ctx context.Context, a App, edits []valuesedit.ItemEdit) (App,
 	}
 	for _, f := range newlyReverted(a, after) {
 		if f.Severity == finding.Error {
-			return App{}, errors.New(f.Message + "; " + f.Next)
+			return App{}, finding.Errorf("%s", finding.Prose(f.Message+"; ")+f.Next)
 		}
 	}
 	violations := schemaErrors(ctx, after)

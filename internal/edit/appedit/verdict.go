@@ -92,7 +92,7 @@ func (e *EditResult) warnOfIdle(ctx context.Context, changesObjects bool) {
 	}
 	for _, idle := range after.Release().Idle(ctx, keys) {
 		why, next := idle.Explain(e.After.Detector)
-		e.add([]finding.Finding{FindingAt(e.After, idle.Key, overridestate.RuleIdle, finding.Warning, why, next)})
+		e.add([]finding.Finding{FindingAt(e.After, idle.Key, overridestate.RuleIdle, finding.Warning, why, finding.Prose(next))})
 	}
 }
 
@@ -239,7 +239,7 @@ func (e *EditResult) noteBranch(ctx context.Context) {
 	case !other.IsForPullRequest:
 		e.add([]finding.Finding{{
 			Rule: syncrisk.RuleOtherBranch, Severity: finding.Warning, App: e.App, File: e.files.editable().path, Message: other.String(),
-			Next: "make the edit after git switch " + finding.ShellQuote(other.Name) + ", or merge it there",
+			Next: finding.Prose("make the edit after git switch " + finding.ShellQuote(other.Name) + ", or merge it there"),
 		}})
 	case !e.Changes: // The preview of a change names the branch itself.
 		e.Notes = append(e.Notes, other.String()+".")

@@ -62,5 +62,5 @@ func describeKey(key objects.FieldKey) string {
 	case key.LastChange != nil:
 		committed = "committed"
 	}
-	return phrase.Join(" ", key.Key+"="+phrase.JSON(key.Value), layer, committed, strings.TrimPrefix(key.Command, "kubectl apl values shop/web "))
+	return phrase.Join(" ", key.Key+"="+phrase.JSON(key.Value), layer, committed, strings.TrimPrefix(key.Command.String(), "kubectl apl values shop/web "))
 }

@@ -141,7 +141,7 @@ func (a *App) report(rule string, err error) {
 	if err == nil {
 		return
 	}
-	f := valuesinput.Unreadable(err, "correct the file, and run kubectl apl validate")
+	f := valuesinput.Unreadable(err, "correct the file, and run "+finding.Command("kubectl apl validate"))
 	f.Rule = rule
 	f.App = a.App
 	a.Findings = append(a.Findings, f)
@@ -189,7 +189,8 @@ func (a *App) reportMissing(source argocd.Source) {
 		if slices.Contains(named, any(entry)) && !slices.Contains(present, file) {
 			a.Findings = append(a.Findings, finding.Finding{
 				Rule: check.RuleFileMissing, Severity: finding.Error, App: a.App,
-				Message: file + " not found: Argo CD cannot sync the app", Next: "restore the file, and run kubectl apl validate",
+				Message: file + " not found: Argo CD cannot sync the app", Next: "restore the file, and run " +
+					finding.Command("kubectl apl validate"),
 			})
 		}
 	}

@@ -2,7 +2,6 @@ package argoapps
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"path"
 	"slices"
@@ -91,19 +90,20 @@ func Named(apps []*App, name string) ([]*App, error) {
 	if err := namedLikeUnknown(apps, name); err != nil {
 		return nil, err
 	}
-	hint := cmp.Or(listFor(name), phrase.Suggest(name, ApplicationNames(apps)))
-	return nil, fmt.Errorf("no app is named %q%s", name, cmp.Or(hint, firstUnparsed(apps), "; list the apps with kubectl apl get"))
+	hint := cmp.Or(listFor(name), finding.Prose(phrase.Suggest(name, ApplicationNames(apps))))
+	return nil, finding.Errorf("no app is named %q%s", name, cmp.Or(hint, finding.Prose(firstUnparsed(apps)), "; list the apps with "+
+		finding.Command("kubectl apl get")))
 }
 
 // listFor returns the end of the error for a word that kubectl get takes as a kind, or "".
-func listFor(word string) string {
+func listFor(word string) finding.Advice {
 	switch strings.TrimSuffix(strings.ToLower(word), "s") {
 	case "app", "application":
-		return "; kubectl apl get lists the apps, and kubectl apl get NAME shows one"
+		return "; " + finding.Command("kubectl apl get") + " lists the apps, and " + finding.Command("kubectl apl get NAME") + " shows one"
 	case "workload", "deployment":
-		return "; list the workloads with kubectl apl get --workloads"
+		return "; list the workloads with " + finding.Command("kubectl apl get --workloads")
 	case "image":
-		return "; list the images with kubectl apl get --images"
+		return "; list the images with " + finding.Command("kubectl apl get --images")
 	}
 	return ""
 }
@@ -178,7 +178,7 @@ func Charts(apps []*App, name string) ([]*App, error) {
 	case len(charts) == 0 && (selected[0].Input == nil || selected[0].Input.IsToolUnknown):
 		return nil, fmt.Errorf("%s: %w", selected[0].Name, selected[0].Err())
 	case len(charts) == 0:
-		return nil, errors.New(selected[0].WithoutValues())
+		return nil, finding.Errorf("%s", selected[0].WithoutValues())
 	case len(charts) > 1 && !inventory.IsPattern(name) && !charts[0].isOfSet(name):
 		return nil, errSeveral(name, Names(charts))
 	}
@@ -207,8 +207,9 @@ func ApplicationNames(apps []*App) (names []string) {
 }
 
 // WithoutValues says that an app is no chart, and where its objects come from instead.
-func (a *App) WithoutValues() string {
-	return fmt.Sprintf("%s has no Helm values, because its source is %s; use kubectl apl set, or kubectl apl edit KIND/NAME", a.Name, a.Source())
+func (a *App) WithoutValues() finding.Advice {
+	return finding.Advicef("%s has no Helm values, because its source is %s; use %s, or %s",
+		a.Name, a.Source(), finding.Command("kubectl apl set"), finding.Command("kubectl apl edit KIND/NAME"))
 }
 
 // Source describes the source of an app that has one, as in "the Kustomize folder overlays/prod".

@@ -51,8 +51,8 @@ type Entry struct {
 	// Unreadable says why files of this commit were not read. Their changes count for the commit that repairs them.
 	Unreadable []string `json:"unreadable,omitempty"`
 	// Undo is a command that undoes the listed changes. UndoNote says what else it does, or why there is none.
-	Undo     string `json:"undo,omitempty"`
-	UndoNote string `json:"undoNote,omitempty"`
+	Undo     finding.Advice `json:"undo,omitempty"`
+	UndoNote string         `json:"undoNote,omitempty"`
 }
 
 // Change is a value that a commit added, changed or removed.

@@ -167,7 +167,7 @@ func TestAMergeThatDiscardsAChangeIsItsAuthor(t *testing.T) {
 			if phrase.JSON(merge.Chart) != `[{"path":"targetRevision","before":{"value":"v2"},"after":{"value":"v1"}}]` {
 				t.Errorf("%s: the merge changes the chart by %s", tc.reason, phrase.JSON(merge.Chart))
 			}
-			c.Git(t, strings.Fields(merge.Undo)[1:]...)
+			c.Git(t, strings.Fields(merge.Undo.String())[1:]...)
 			c.Git(t, "diff", "--exit-code", "HEAD", ":/^Main", "--", custom, application)
 		})
 	}
@@ -202,10 +202,10 @@ func TestUndoOfThePlatform(t *testing.T) {
 	cause := c.Git(t, "rev-parse", "HEAD")[:10]
 	c.commit("apl-controller", upgrade, managed, "a: 2", application, chartAt("v2"))
 	whole := c.report("").Entries[0]
-	if phrase.JSON(whole.Chart) != `[{"path":"targetRevision","before":{"value":"v1"},"after":{"value":"v2"}}]` || !strings.HasSuffix(whole.Undo, cause) {
+	if phrase.JSON(whole.Chart) != `[{"path":"targetRevision","before":{"value":"v1"},"after":{"value":"v2"}}]` || !strings.HasSuffix(whole.Undo.String(), cause) {
 		t.Errorf("want the new chart, and a revert of the settings; got %s", phrase.JSON(whole))
 	}
-	if undo := c.report("a").Entries[0].Undo; undo != "kubectl apl values shop/web --set a=1 --write" {
+	if undo := c.report("a").Entries[0].Undo; undo.String() != "kubectl apl values shop/web --set a=1 --write" {
 		t.Errorf("one key is undone by %q", undo)
 	}
 }
@@ -232,7 +232,7 @@ func TestAnUpgradeIsCreditedToItsVersion(t *testing.T) {
 			entry := c.report("").Entries[0]
 			isCredited := entry.Follows[0].SetsVersion && entry.Follows[0].User == "ann"
 			wantUndo := map[bool]string{true: "git revert " + raised}[test.reverts]
-			if isCredited != (test.settings != "") || entry.Undo != wantUndo {
+			if isCredited != (test.settings != "") || entry.Undo.String() != wantUndo {
 				t.Errorf("got %s", phrase.JSON(entry))
 			}
 		})
@@ -244,10 +244,10 @@ func TestUndoOfAnOverrideThatRepeatsTheManagedValue(t *testing.T) {
 	c.commit("Pat", "Drop two", custom, "a: 1")
 	id := c.commit("Pat", "Drop the last", custom, "{}")
 	entries := c.report("").Entries
-	if want := "git revert " + id[:10]; entries[0].Undo != want {
+	if want := "git revert " + id[:10]; entries[0].Undo.String() != want {
 		t.Errorf("values --set would do nothing, so want %q; got %q", want, entries[0].Undo)
 	}
-	if e := entries[1]; e.Undo != "kubectl apl values shop/web --set c=2 --write" || !strings.Contains(e.UndoNote, "restores no override") {
+	if e := entries[1]; e.Undo.String() != "kubectl apl values shop/web --set c=2 --write" || !strings.Contains(e.UndoNote, "restores no override") {
 		t.Errorf("want only c, and a note on b; got %q, %q", e.Undo, e.UndoNote)
 	}
 }
@@ -289,7 +289,7 @@ func TestUndoStartsFromTheFileOfToday(t *testing.T) {
 			if tc.overwrites {
 				want = strings.Replace(want, "--push", "--write", 1)
 			}
-			if entry.Undo != want || strings.Contains(entry.UndoNote, "later changes") != tc.overwrites {
+			if entry.Undo.String() != want || strings.Contains(entry.UndoNote, "later changes") != tc.overwrites {
 				t.Errorf("got %q, with the note %q; want %q", entry.Undo, entry.UndoNote, want)
 			}
 		})

@@ -6,7 +6,6 @@ import (
 	"maps"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
@@ -28,7 +27,7 @@ type RecentEntry struct {
 	Commit
 	Apps []string `json:"apps"`
 	// Undo is the command that takes back a change of overrides. It is empty for any other commit.
-	Undo string `json:"undo,omitempty"`
+	Undo finding.Advice `json:"undo,omitempty"`
 }
 
 // Recent returns the latest commits that change the files of an app, without merges. It reads at most maxCommits commits.
@@ -65,11 +64,11 @@ func (r *Repo) Recent(ctx context.Context, workTree inventory.Repo, maxCommits i
 
 // UndoCommand returns the command line that previews the undo of a commit. The command names the apps, unless there are more
 // than maxNamed.
-func UndoCommand(commit string, apps []string) string {
+func UndoCommand(commit string, apps []string) finding.Advice {
 	if len(apps) > maxNamed {
 		apps = nil
 	}
-	return phrase.Join(" ", "kubectl apl undo", strings.Join(apps, " "), fmt.Sprintf("--commit %.10s", commit))
+	return finding.Command("kubectl apl undo", apps...).With("--commit", fmt.Sprintf("%.10s", commit))
 }
 
 // owners returns the app that each changed file belongs to, by path. It covers all value files, and the Application files of

@@ -152,8 +152,8 @@ func (f undoFinder) newest(ctx context.Context, edits []*commit) (*Undo, error) 
 		return nil, err
 	}
 	if merged := byMerges[0]; merged.id != newest.id {
-		const format = "commit %.10s is the newest change of overrides, but %.10s was merged after it; choose one with --commit, as kubectl apl history lists them"
-		return nil, fmt.Errorf(format, newest.id, merged.id)
+		return nil, finding.Errorf("commit %.10s is the newest change of overrides, but %.10s was merged after it; choose one with --commit, as %s lists them",
+			newest.id, merged.id, finding.Command("kubectl apl history"))
 	}
 	return f.invert(ctx, newest)
 }
@@ -240,9 +240,9 @@ func (f undoFinder) restoreChoices(ctx context.Context, c *commit, of Request, h
 	for _, key := range inversion.Keys() {
 		restored, err := inversion.Of(ctx, key)
 		if err != nil {
-			const format = "cannot take back what commit %.10s did to %s: %w; change it with kubectl apl edit %s --path %s"
 			name := h.masker.PathText(key)
-			return nil, fmt.Errorf(format, c.id, name, err, of.App, finding.ShellQuote(name))
+			return nil, finding.Errorf("cannot take back what commit %.10s did to %s: %w; change it with %s",
+				c.id, name, err, finding.Command("kubectl apl edit", of.App.String(), "--path", name))
 		}
 		all = append(all, restored)
 	}

@@ -3,6 +3,7 @@ package history
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -16,37 +17,34 @@ const maxNamed = 3
 
 // undo returns the command that undoes an entry of the history, and a note for the user. The command is "" if there is
 // none. A values command is preferred to git revert, because it is previewed and leaves other apps and later changes alone.
-func (h *History) undo(n *node, entry *Entry, changes []change, dir string) (command, note string) {
-	git := "git"
+func (h *History) undo(n *node, entry *Entry, changes []change, dir string) (command finding.Advice, note string) {
 	target := h.id.String()
-	if dir != "" {
-		git += " -C " + finding.ShellQuote(dir)
-	}
+	revert := finding.Git(dir, "revert")
 	flags, note, overwrites := h.undoFlags(changes)
 	// Suggest no push if the user should check the result first, or if the commit itself is not pushed.
 	staysLocal := overwrites || h.unpushed(n.id)
 	isOnlyValues := entry.Chart == nil && (entry.Event == "" || entry.Event == Removed || entry.Event == Returned)
 	switch {
 	case entry.Cause == Unknown:
-		return "", "the earlier commits are needed: " + git + " fetch --unshallow"
+		return "", "the earlier commits are needed: " + finding.Git(dir, "fetch", "--unshallow").String()
 	case flags != "" && isOnlyValues && staysLocal:
-		return "kubectl apl values " + target + flags + " --write", note
+		return finding.Command("kubectl apl values "+target+flags, "--write"), note
 	case flags != "" && isOnlyValues:
-		return "kubectl apl values " + target + flags + " --push", note
+		return finding.Command("kubectl apl values "+target+flags, "--push"), note
 	case entry.Event == Added, entry.Event == Returned:
-		return "kubectl apl rollback " + target + " --push", "This takes the whole app back to inline values."
+		return finding.Command("kubectl apl rollback", target, "--push"), "This takes the whole app back to inline values."
 	case entry.Cause == Rollback:
-		return "kubectl apl migrate " + target + " --push", ""
+		return finding.Command("kubectl apl migrate", target, "--push"), ""
 	case n.revert != "": // This is an upgrade, and n.revert is the commit of the settings that caused it.
 		const note = "This takes all apps back to the earlier version. Preview it with diff --base before you push."
-		return fmt.Sprintf("%s revert %.10s", git, n.revert), note
+		return revert.With(fmt.Sprintf("%.10s", n.revert)), note
 	case entry.Cause == Platform:
 		// apl-controller would make a reverted commit again. An earlier edit of the settings is only a possible cause.
 		return "", "change the platform's settings or version back, in the console"
 	case n.mainline > 0: // The commit is a merge.
-		return fmt.Sprintf("%s revert -m %d %.10s", git, n.mainline, n.id), "This reverts the whole merge."
+		return revert.With("-m", strconv.Itoa(n.mainline), fmt.Sprintf("%.10s", n.id)), "This reverts the whole merge."
 	}
-	return fmt.Sprintf("%s revert %.10s", git, n.id), "This reverts the whole commit."
+	return revert.With(fmt.Sprintf("%.10s", n.id)), "This reverts the whole commit."
 }
 
 // undoFlags returns the flags of a values command that undoes the given changes. Each flag starts with a space. The flags

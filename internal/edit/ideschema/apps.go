@@ -48,7 +48,7 @@ type appReader struct {
 	findings *[]finding.Finding
 }
 
-func (r appReader) report(severity finding.Severity, rule string, message any, next string) {
+func (r appReader) report(severity finding.Severity, rule string, message any, next finding.Advice) {
 	*r.findings = append(*r.findings, finding.Finding{Severity: severity, Rule: rule, App: r.name, Message: fmt.Sprint(message), Next: next})
 }
 
@@ -66,12 +66,12 @@ func (r appReader) load(ctx context.Context, repo inventory.Repo, charts check.C
 	a, err := repo.App(r.id)
 	switch {
 	case err != nil:
-		r.report(finding.Error, check.RuleParse, err, "run kubectl apl validate")
+		r.report(finding.Error, check.RuleParse, err, "run "+finding.Command("kubectl apl validate"))
 		return a, nil
 	case charts == nil:
 		return a, nil
 	case a.Application == nil:
-		r.report(finding.Warning, check.RuleOrphanValues, "no Application names a chart", "run kubectl apl validate")
+		r.report(finding.Warning, check.RuleOrphanValues, "no Application names a chart", "run "+finding.Command("kubectl apl validate"))
 		return a, nil
 	}
 	source, err := a.Application.ChartSource()

@@ -162,7 +162,7 @@ func (r *Result) appSchema(ctx context.Context, repo inventory.Repo, charts chec
 	}
 	if len(skipped) > 0 {
 		reader.report(finding.Warning, check.RuleSchemaUnchecked, "the editor does not follow $ref "+phrase.Value(urlmask.URL(skipped[0])),
-			"check these values with kubectl apl validate")
+			"check these values with "+finding.Command("kubectl apl validate"))
 	}
 	return s
 }

@@ -12,7 +12,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/moby/sys/atomicwriter"
 	"github.com/tailscale/hujson"
@@ -96,10 +95,7 @@ func (s *settings) parse() (err error) {
 	if err != nil {
 		s.root, err = hujson.Parse([]byte(text))
 	}
-	switch {
-	case err != nil && !utf8.ValidString(text):
-		return errors.New("it is not saved as UTF-8")
-	case err != nil:
+	if err != nil {
 		return fmt.Errorf("invalid JSON at %s", errorPlace.FindString(err.Error()))
 	}
 	top, isObject := s.root.Value.(*hujson.Object)

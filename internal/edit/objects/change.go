@@ -105,10 +105,11 @@ func (a *appChange) prove(ctx context.Context, edits *appedit.Edits) error {
 	edited := resultOf(edits, a.App)
 	// LeftAlone lists the apps that were skipped, because their chart does not read an edited key.
 	if len(edits.LeftAlone) > 0 {
-		return fmt.Errorf("%s: the edit could not be checked, and nothing was written; run kubectl apl validate", a.Name)
+		return finding.Errorf("%s: the edit could not be checked, and nothing was written; run %s",
+			a.Name, finding.Command("kubectl apl validate"))
 	}
 	if a.Chart == nil && edited.Previewed == nil {
-		return fmt.Errorf("%s: the edit could not be checked, and nothing was written: %s", a.Name, a.whyNotPreviewed(edits))
+		return finding.Errorf("%s: the edit could not be checked, and nothing was written: %s", a.Name, a.whyNotPreviewed(edits))
 	}
 	documents, err := a.editedObjects(ctx, edited)
 	if err != nil {
@@ -133,7 +134,7 @@ func (a *appChange) proveObject(w wantedObject, documents []manifest.Text) error
 		want, documents = *w.built, a.built
 	}
 	if lacking := want.Lacks(documents); lacking != nil {
-		return fmt.Errorf("%s would not get %s, and nothing was written; %s", w.Name(), a.shownPath(lacking[0]), a.stepAfterFailedProof(w, lacking[0]))
+		return finding.Errorf("%s would not get %s, and nothing was written; %s", w.Name(), a.shownPath(lacking[0]), a.stepAfterFailedProof(w, lacking[0]))
 	}
 	if list := want.OtherList(documents); list != nil {
 		return fmt.Errorf("%s would get other items or another order in %s; %s", w.Name(), a.shownPath(list), a.stepAfterOtherList(w))
@@ -150,30 +151,30 @@ func (a *appChange) stepAfterOtherList(w wantedObject) string {
 }
 
 // whyNotPreviewed says why the preview of an edit lacks the objects of an app without a chart, and what to do.
-func (a *appChange) whyNotPreviewed(edits *appedit.Edits) string {
+func (a *appChange) whyNotPreviewed(edits *appedit.Edits) finding.Advice {
 	if err := a.Argo.ErrOfSet(); err != nil {
-		return fmt.Sprintf("its ApplicationSet generates no app that reads the file, because %v; correct the ApplicationSet", err)
+		return finding.Advicef("its ApplicationSet generates no app that reads the file, because %v; correct the ApplicationSet", err)
 	}
 	if own, _ := edits.OwnEffect(); own != nil {
 		for _, entry := range own.Apps {
 			if entry.Reason != "" {
-				return entry.Reason
+				return finding.Prose(entry.Reason)
 			}
 		}
 	}
-	return "the preview does not render this app; run kubectl apl validate"
+	return "the preview does not render this app; run " + finding.Command("kubectl apl validate")
 }
 
 // stepAfterFailedProof says what to do if the edited files do not give an object a field. Only an app with uncommitted changes can
 // have the edits of a killed run.
-func (a *appChange) stepAfterFailedProof(w wantedObject, field treediff.Path) string {
+func (a *appChange) stepAfterFailedProof(w wantedObject, field treediff.Path) finding.Advice {
 	if w.built != nil {
-		return "look for a patch of it in " + a.Argo.Source()
+		return finding.Prose("look for a patch of it in " + a.Argo.Source())
 	}
 	if a.Argo == nil || len(a.Argo.Uncommitted()) > 0 {
 		return "commit or discard the changes of its files"
 	}
-	return "find the file that sets it with kubectl apl why " + w.Name() + " " + finding.ShellQuote(a.shownPath(field)) + " --app " + finding.ShellQuote(a.Name)
+	return "find the file that sets it with " + finding.Command("kubectl apl why", w.Name(), a.shownPath(field), "--app", a.Name)
 }
 
 // editedObjects returns the documents that the app has after an edit: those of the preview if it has kept them, or else a new render.
@@ -242,8 +243,9 @@ func describeChange(apps []*appChange, edits *appedit.Edits, missed []appedit.Mi
 
 // commands returns the command lines with which a user can make the app's edits by naming their keys. The first is one
 // "kubectl apl values" command for all edits that a flag can express. Each other edit gets a "kubectl apl edit" command.
-func (a *appChange) commands(edited *appedit.EditResult) []string {
-	var flags, followFlags, inEditor []string
+func (a *appChange) commands(edited *appedit.EditResult) []finding.Advice {
+	var flags, followFlags []string
+	var inEditor []finding.Advice
 	for _, edit := range a.edits {
 		// Flag is the edit as a command-line flag, or "" if no flag can express it.
 		if edit.Flag() == "" {
@@ -262,5 +264,5 @@ func (a *appChange) commands(edited *appedit.EditResult) []string {
 		return inEditor
 	}
 	byFlags := a.command("values", strings.Join(slices.Concat(flags, slices.Compact(followFlags)), " "))
-	return slices.Insert(inEditor, 0, edited.Hidden.Sentence(byFlags))
+	return slices.Insert(inEditor, 0, byFlags.Map(edited.Hidden.Sentence))
 }

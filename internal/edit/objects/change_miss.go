@@ -66,7 +66,7 @@ func (r *renderedApp) describePlace(place templatereads.Place) string {
 }
 
 // searchCommand returns the command that searches the chart's keys for the name of a field.
-func (r *renderedApp) searchCommand(field treediff.Path) string {
+func (r *renderedApp) searchCommand(field treediff.Path) finding.Advice {
 	return r.command("values", "--search "+finding.ShellQuote(r.Detector.MaskPath(values.PathOf(searchWord(field)))[0].Key))
 }
 
@@ -85,7 +85,7 @@ func searchWord(field treediff.Path) string {
 
 // describeSwitch explains that a field cannot be set because of a boolean value of the chart, such as ingress.enabled.
 // miss.Switch is the key of that boolean. It also returns the command to try next.
-func (a *appChange) describeSwitch(miss keysearch.Miss) (reason, command string) {
+func (a *appChange) describeSwitch(miss keysearch.Miss) (reason string, command finding.Advice) {
 	key := a.Detector.MaskPath(miss.Switch)
 	reason = fmt.Sprintf("no key reaches it while %s is %t", key, miss.IsOn)
 	if miss.Instead == nil { // No other keys can be set instead, so suggest flipping the boolean.

@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 )
 
@@ -132,10 +133,10 @@ func (a *appChange) search(ctx context.Context, wanted []wantedObject, shared *s
 func (a *appChange) dropRefused(ctx context.Context, wanted []wantedObject) (allowed []wantedObject, err error) {
 	for _, w := range wanted {
 		if a.Chart == nil {
-			w.refusal = cmp.Or(w.refusal, a.Argo.WhyNoFiles(), w.addedSecret())
+			w.refusal = cmp.Or(w.refusal, finding.Prose(a.Argo.WhyNoFiles()), finding.Prose(w.addedSecret()))
 		}
 		if w.refusal != "" {
-			a.outcome.Missed = append(a.outcome.Missed, w.missed(nil, w.refusal))
+			a.outcome.Missed = append(a.outcome.Missed, w.missed(nil, w.refusal.String()))
 			continue
 		}
 		masked, err := w.maskedFields(ctx)

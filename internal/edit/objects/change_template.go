@@ -160,15 +160,15 @@ func (a *appChange) withImage(ctx context.Context, current templateTrial, w want
 }
 
 // templateCommand returns the command that changes one constant image of an object in its template.
-func (a *appChange) templateCommand(w wantedObject, field treediff.Path) string {
-	flags := " --app " + finding.ShellQuote(a.Name) + " --file " + finding.ShellQuote(a.templateOf(w.Object.ID, field))
+func (a *appChange) templateCommand(w wantedObject, field treediff.Path) finding.Advice {
+	flags := []string{"--app", a.Name, "--file", a.templateOf(w.Object.ID, field)}
 	isInContainer := len(field) > 2 && strings.HasSuffix(field[len(field)-3].Key, "ontainers")
 	if !isInContainer {
-		return "kubectl apl edit " + finding.ShellQuote(w.Name()) + flags
+		return finding.Command("kubectl apl edit", w.Name()).With(flags...)
 	}
 	container := treediff.At(w.want.After, field[:len(field)-1])
 	argument := kubefields.NestedString(container, "name") + "=" + kubefields.NestedString(container, "image")
-	return "kubectl apl set image " + finding.ShellQuote(w.Name()) + " " + finding.ShellQuote(a.hide(argument)) + flags
+	return finding.Command("kubectl apl set image", w.Name(), a.hide(argument)).With(flags...)
 }
 
 // commonTemplate returns the one template that has all wanted fields of some apps as constant images, or "".

@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -69,7 +70,7 @@ func findObjectsToEdit(ctx context.Context, repo appedit.Repo, namespace, name s
 
 // changedLike returns the target with the changes that a user wants of the same object in another app.
 func (t Target) changedLike(other wantedObject) wantedObject {
-	refused := wantedObject{Target: t, refusal: "it differs from that of " + other.app.Name + " where the text changes it; edit it by itself"}
+	refused := wantedObject{Target: t, refusal: finding.Prose("it differs from that of " + other.app.Name + " where the text changes it; edit it by itself")}
 	if other.replaced != nil {
 		return wantedObject{Target: t, want: t.wantAs(t.Object.Tree)} // The edit of the other object is refused.
 	}
@@ -114,7 +115,7 @@ func (t Target) editLike(other wantedObject, change treediff.Change, edited map[
 // text returns the object as a user edits it.
 func (t Target) text(ctx context.Context) ([]byte, error) {
 	if t.isSecret() {
-		return nil, fmt.Errorf("%s: %s", t.Name(), ofSecret)
+		return nil, finding.Errorf("%s: %s", t.Name(), ofSecret())
 	}
 	masked, err := t.app.shown(ctx, t.Object)
 	if err != nil {

@@ -13,11 +13,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
 // runValidate ends a reason that lies in the files of an app.
-const runValidate = "; run kubectl apl validate"
+func runValidate() finding.Advice {
+	return "; run " + finding.Command("kubectl apl validate")
+}
 
 // LeftOutApp is an app whose workloads are unknown.
 type LeftOutApp struct {
@@ -35,7 +38,7 @@ func whyLeftOut(ctx context.Context, ref appedit.Ref, c *candidate) *LeftOutApp 
 	}
 	for _, layer := range c.app.Layers {
 		if layer.Document == nil {
-			return &LeftOutApp{App: ref.Name, Reason: layer.File + " is missing" + runValidate, Broken: true}
+			return &LeftOutApp{App: ref.Name, Reason: (finding.Prose(layer.File+" is missing") + runValidate()).String(), Broken: true}
 		}
 	}
 	// The finder's error wraps the cause in the app's name, and in advice for the values command.
@@ -44,7 +47,7 @@ func whyLeftOut(ctx context.Context, ref appedit.Ref, c *candidate) *LeftOutApp 
 		cause = wrapped
 	}
 	if c.app.Chart == nil {
-		return &LeftOutApp{App: ref.Name, Reason: withoutChart(c.app, cause)}
+		return &LeftOutApp{App: ref.Name, Reason: withoutChart(c.app, cause).String()}
 	}
 	if err := c.app.Chart.Incomplete(); err != nil {
 		return &LeftOutApp{App: ref.Name, Reason: err.Error()}
@@ -69,21 +72,21 @@ func leftOutFor(ref appedit.Ref, err error) *LeftOutApp {
 	if graph.IsSkipped(err) {
 		return &LeftOutApp{App: ref.Name, Reason: reason}
 	}
-	return &LeftOutApp{App: ref.Name, Reason: reason + runValidate, Broken: true}
+	return &LeftOutApp{App: ref.Name, Reason: (finding.Prose(reason) + runValidate()).String(), Broken: true}
 }
 
 // withoutChart returns the reason for an app whose chart was not loaded. All charts that are not fetched yet share one.
-func withoutChart(a appedit.App, err error) string {
+func withoutChart(a appedit.App, err error) finding.Advice {
 	if a.Application == nil {
-		return layout.ApplicationFile(a.ID) + " has no Application" + runValidate
+		return finding.Prose(layout.ApplicationFile(a.ID)+" has no Application") + runValidate()
 	}
 	if _, errSource := a.Application.ChartSource(); errSource != nil {
-		return errSource.Error() + runValidate
+		return finding.MessageOf(errSource) + runValidate()
 	}
 	if errors.Is(err, chart.ErrOffline) {
 		err = fmt.Errorf("the chart is %w", chart.ErrOffline)
 	}
-	return fmt.Sprintf("%v; %s", err, move.NextForChart(err))
+	return finding.Advicef("%v; %s", err, move.NextForChart(err))
 }
 
 // checkWorkloadDocuments returns an error if a document that may hold a workload is no Kubernetes object.

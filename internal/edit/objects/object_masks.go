@@ -2,7 +2,6 @@ package objects
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -13,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/output"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -41,7 +41,8 @@ func (r *renderedApp) masked(ctx context.Context, o manifest.Object) (map[string
 	}
 	concealed, isMap := fields.Conceal(o.ID, nil, o.Tree).(map[string]any)
 	if !isMap {
-		return nil, fmt.Errorf("a %s of %s depends on a secret or a random value as a whole; use kubectl apl values", o.ID.Kind, r.Name)
+		return nil, finding.Errorf("a %s of %s depends on a secret or a random value as a whole; use %s",
+			o.ID.Kind, r.Name, finding.Command("kubectl apl values"))
 	}
 	// Then mask by content: the texts of secrets in any other field.
 	masker := mask.New(r.Detector, o.Tree)
@@ -56,7 +57,8 @@ func (r *renderedApp) maskedAsExported(ctx context.Context, o manifest.Object) (
 	exported, isExported := r.export(ctx, o.ID)
 	masked, isMap := withMasksOf(o.Tree, exported.Plain.Tree, exported.Masked).(map[string]any)
 	if !isExported || !isMap {
-		return nil, fmt.Errorf("a %s of %s may have secrets that cannot be found; see why with kubectl apl render %s", o.ID.Kind, r.Name, r.Argo.Pair.Name())
+		return nil, finding.Errorf("a %s of %s may have secrets that cannot be found; see why with %s",
+			o.ID.Kind, r.Name, finding.Command("kubectl apl render", r.Argo.Pair.Name()))
 	}
 	r.maskedObjects[o.ID] = masked
 	return masked, nil
@@ -76,7 +78,7 @@ func (r *renderedApp) shown(ctx context.Context, o manifest.Object) (map[string]
 	}
 	shown, isMap := withMasksOf(masked, exported.Plain.Tree, exported.Masked).(map[string]any)
 	if !isMap {
-		return nil, fmt.Errorf("a %s of %s depends on a secret as a whole; use kubectl apl values", o.ID.Kind, r.Name)
+		return nil, finding.Errorf("a %s of %s depends on a secret as a whole; use %s", o.ID.Kind, r.Name, finding.Command("kubectl apl values"))
 	}
 	return shown, nil
 }

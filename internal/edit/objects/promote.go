@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -160,7 +161,7 @@ func (p *promoter) addWorkload(t Target, pairs []promotion.Pair) error {
 		return err
 	}
 	if refusals != nil {
-		wanted.refusal = refusals[0] + "; " + typeImage
+		wanted.refusal = finding.Prose(refusals[0] + "; " + typeImage)
 	}
 	p.wanted = append(p.wanted, wanted)
 	return nil

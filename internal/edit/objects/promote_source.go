@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // imageSource is the app of set image --from. Its Application can have several sources.
@@ -51,7 +52,8 @@ func readImageSource(ctx context.Context, repo appedit.Repo, name string) (*imag
 		source.add(ctx, f.apps[ref].rendered)
 	}
 	if source.containers == nil {
-		return nil, fmt.Errorf("%s has no workload with an image; list those of all apps with kubectl apl get --images", source.name)
+		return nil, finding.Errorf("%s has no workload with an image; list those of all apps with %s",
+			source.name, finding.Command("kubectl apl get --images"))
 	}
 	return source, nil
 }

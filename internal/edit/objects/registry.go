@@ -15,6 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -33,7 +34,7 @@ func imagesOf(object map[string]any) []string {
 func wantedAtMirrors(mirrors workload.Mirrors, targets []Target) (wanted []wantedObject, err error) {
 	for _, t := range targets {
 		if t.isSecret() {
-			wanted = append(wanted, wantedObject{Target: t, refusal: ofSecret})
+			wanted = append(wanted, wantedObject{Target: t, refusal: ofSecret()})
 			continue
 		}
 		want := t.wantAs(t.Object.Tree)
@@ -45,7 +46,8 @@ func wantedAtMirrors(mirrors workload.Mirrors, targets []Target) (wanted []wante
 		wanted = append(wanted, wantedObject{Target: t, want: want, mirrors: mirrors})
 	}
 	if wanted == nil {
-		return nil, fmt.Errorf("no image of the targets comes from %s; list them with kubectl apl get --images", strings.Join(mirrors.Sources(), " or "))
+		return nil, finding.Errorf("no image of the targets comes from %s; list them with %s",
+			strings.Join(mirrors.Sources(), " or "), finding.Command("kubectl apl get --images"))
 	}
 	return wanted, nil
 }

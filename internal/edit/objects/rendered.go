@@ -2,7 +2,6 @@ package objects
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -52,7 +51,7 @@ func renderApp(ctx context.Context, repo appedit.Repo, a appedit.App) (*rendered
 		return renderWithoutChart(ctx, repo, a)
 	}
 	if fields := render.InlineValues(a.Source); len(fields) > 0 {
-		return nil, fmt.Errorf("helm.%s in its Application wins over the value files; run kubectl apl validate", fields[0])
+		return nil, finding.Errorf("helm.%s in its Application wins over the value files; run %s", fields[0], finding.Command("kubectl apl validate"))
 	}
 	release := a.Release()
 	release.Engine.Parsed = &helmengine.Parsed{}
@@ -97,8 +96,8 @@ func (r *renderedApp) shownPath(path treediff.Path) string {
 }
 
 // command returns a command of the plugin for the app, such as "kubectl apl values docs/wiki --set a=b".
-func (r *renderedApp) command(name, flags string) string {
-	return "kubectl apl " + name + " " + finding.ShellQuote(r.Name) + " " + flags
+func (r *renderedApp) command(name, flags string) finding.Advice {
+	return finding.Command("kubectl apl " + name + " " + finding.ShellQuote(r.Name) + " " + flags)
 }
 
 // objects returns the app's rendered objects for which isWanted is true. To save parsing, it first calls isWanted with

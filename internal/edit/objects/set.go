@@ -55,7 +55,8 @@ func Set(ctx context.Context, repo appedit.Repo, request SetRequest) (*appedit.E
 	}
 	unknown := f.unknownKinds()
 	if err != nil && len(targets) == 0 && unknown != nil {
-		return nil, fmt.Errorf("there is no workload of a known kind, but pod settings in a custom resource; run kubectl apl edit %s", unknown[0].Object)
+		return nil, finding.Errorf("there is no workload of a known kind, but pod settings in a custom resource; run %s",
+			finding.Command("kubectl apl edit", unknown[0].Object))
 	}
 	if err != nil {
 		return nil, err
@@ -169,7 +170,7 @@ func wantedBy(change workload.Change, targets []Target) (wanted []wantedObject, 
 // changedBy returns the object as a change leaves it. It returns an error if the change does not apply to the object.
 func (t Target) changedBy(change workload.Change) (wantedObject, error) {
 	if t.isSecret() {
-		return wantedObject{Target: t, refusal: ofSecret}, nil
+		return wantedObject{Target: t, refusal: ofSecret()}, nil
 	}
 	if t.isSparedBy(change) {
 		return wantedObject{}, fmt.Errorf("%s belongs on every node, and nothing else has the field; to change it anyway, name it as the target", t.Name())
@@ -183,10 +184,10 @@ func (t Target) changedBy(change workload.Change) (wantedObject, error) {
 		wanted.refusal = t.whyNotScaled(after)
 	}
 	if wanted.refusal != "" && t.isImplied { // The name of the app stands for the Rollout.
-		return wantedObject{}, errors.New(wanted.refusal)
+		return wantedObject{}, finding.Errorf("%s", wanted.refusal)
 	}
 	if name := secretAmong(t.app.Detector, change.Literals); name != "" {
-		wanted.refusal = name + " seems to be a secret, which git would hold in plaintext; put it into a Secret, and use --from-secret " + name + "=SECRET/KEY"
+		wanted.refusal = finding.Prose(name + " seems to be a secret, which git would hold in plaintext; put it into a Secret, and use --from-secret " + name + "=SECRET/KEY")
 	}
 	return wanted, nil
 }

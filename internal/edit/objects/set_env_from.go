@@ -118,11 +118,11 @@ func inConfigMaps(ctx context.Context, change workload.Change, workloads []wante
 func refuseInheritedRemoval(change workload.Change, w wantedObject) wantedObject {
 	for _, v := range w.inherited(change) {
 		if _, isSet := change.Literals[v.Variable]; !isSet && !v.IsHidden {
-			command := "kubectl apl edit configmap/" + v.ConfigMap
+			command := finding.Command("kubectl apl edit", "configmap/"+v.ConfigMap)
 			if w.app.Argo != nil { // Each environment can have a ConfigMap of that name.
-				command += " --app " + finding.ShellQuote(w.app.Name)
+				command = command.With("--app", w.app.Name)
 			}
-			w.refusal = w.app.hide("it takes " + v.Variable + " from a ConfigMap; remove it there, with " + command)
+			w.refusal = finding.Advicef("it takes %s from a ConfigMap; remove it there, with %s", v.Variable, command).Map(w.app.hide)
 		}
 	}
 	return w

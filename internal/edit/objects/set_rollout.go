@@ -11,7 +11,7 @@ import (
 // This file keeps set replicas from starting a Deployment that a Rollout only takes its template from.
 
 // whyNotScaled says why the target must not get the replicas of a wanted object, or returns "". It may always be scaled to zero.
-func (t Target) whyNotScaled(wanted map[string]any) string {
+func (t Target) whyNotScaled(wanted map[string]any) finding.Advice {
 	count := workload.ScaleOf(manifest.Object{ID: t.Object.ID, Tree: wanted}, nil).Replicas
 	if count == nil || *count == 0 {
 		return ""
@@ -20,11 +20,11 @@ func (t Target) whyNotScaled(wanted map[string]any) string {
 		if rollout.namespace() != t.namespace() || !workload.RunsPodsOf(rollout.Object, t.Object.ID) {
 			continue
 		}
-		command := fmt.Sprintf("kubectl apl set replicas %s %d", rollout.Name(), *count)
+		command := finding.Command("kubectl apl set replicas", rollout.Name(), fmt.Sprint(*count))
 		if t.app.Argo != nil { // Each environment can have a Rollout of that name.
-			command += " --app " + finding.ShellQuote(t.app.Name)
+			command = command.With("--app", t.app.Name)
 		}
-		return t.app.hide(rollout.Name() + " runs its pods, and only takes the template from it; run " + command)
+		return finding.Advicef("%s runs its pods, and only takes the template from it; run %s", rollout.Name(), command).Map(t.app.hide)
 	}
 	return ""
 }

@@ -64,11 +64,11 @@ func (f *finder) notFound(text string, known []Target) error {
 	if err := whyUnsearched(f.unsearched(), name.Stem(), wanted, similar); err != nil {
 		return err
 	}
-	hint := cmp.Or(f.repo.Similar(text), "; print the objects of an app with kubectl apl render APP")
+	hint := cmp.Or(finding.Prose(f.repo.Similar(text)), "; print the objects of an app with "+finding.Command("kubectl apl render APP"))
 	if similar != "" {
-		hint = "; did you mean " + similar + "?"
+		hint = finding.Prose("; did you mean " + similar + "?")
 	}
-	return fmt.Errorf("%w %s%s", errNoObject, wanted, cmp.Or(f.unmovedCollector(name, known), hint))
+	return finding.Errorf("%w %s%s", errNoObject, wanted, cmp.Or(f.unmovedCollector(name, known), hint))
 }
 
 // similarObjects returns suggestions for a name that was not found, each as KIND/NAME. The known objects with the closest

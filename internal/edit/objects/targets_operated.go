@@ -23,21 +23,21 @@ func (t Target) explain(err error) error {
 	}
 	cause := fmt.Errorf("%s of the app %s: %w", t.Name(), t.app.Name, err)
 	if _, isPatched := workload.PatchOf(t.Object); !isPatched {
-		return fmt.Errorf("%w; change the object with %s", cause, t.editCommand())
+		return finding.Errorf("%w; change the object with %s", cause, t.editCommand())
 	}
 	configMap, inPatch := t.inPatch(treediff.Path{{Key: missing.Field}})
 	if inPatch != nil {
-		return fmt.Errorf("%w, which its pods get from %s; change that with %s", cause, configMap.Name(), configMap.editCommand())
+		return finding.Errorf("%w, which its pods get from %s; change that with %s", cause, configMap.Name(), configMap.editCommand())
 	}
-	return fmt.Errorf("%w; look for a key with %s", cause, t.app.command("values", "--search "+finding.ShellQuote(missing.Field)))
+	return finding.Errorf("%w; look for a key with %s", cause, t.app.command("values", "--search "+finding.ShellQuote(missing.Field)))
 }
 
 // editCommand returns the command that opens the object in an editor.
-func (t Target) editCommand() string {
+func (t Target) editCommand() finding.Advice {
 	if t.app.Argo != nil {
-		return "kubectl apl edit " + finding.ShellQuote(t.Name()) + " --app " + finding.ShellQuote(t.app.Name)
+		return finding.Command("kubectl apl edit", t.Name(), "--app", t.app.Name)
 	}
-	return "kubectl apl edit " + finding.ShellQuote(t.Name()) + " -n " + t.namespace()
+	return finding.Command("kubectl apl edit", t.Name(), "-n", t.namespace())
 }
 
 // inPatch returns the ConfigMap of the same app that patches the target's Deployment, and the values that the patch has
@@ -64,7 +64,7 @@ func (t Target) inPatch(typed treediff.Path) (configMap Target, found []any) {
 
 // unmovedCollector returns advice for a name that fits an OpenTelemetryCollector, if no app renders one. App Platform
 // has its collectors among the artifacts of the app that defines the kind. The result is "" if that is not the cause.
-func (f *finder) unmovedCollector(name workload.Name, known []Target) string {
+func (f *finder) unmovedCollector(name workload.Name, known []Target) finding.Advice {
 	collector, fits := name.Collector()
 	files, isPlatform := f.repo.PlatformFiles()
 	if !fits || !isPlatform || slices.ContainsFunc(known, func(t Target) bool { return t.Object.ID.Kind == collector.Kind }) {
@@ -80,7 +80,7 @@ func (f *finder) unmovedCollector(name workload.Name, known []Target) string {
 		hasMoved := slices.ContainsFunc(moved, func(artifacts app.ID) bool { return artifactapps.Owner(artifacts) == c.app.ID })
 		if !hasMoved && c.app.Chart.FilesWith(crd) != nil {
 			const advice = ", but the name fits %s. That may be an artifact of the app %s, whose artifacts are not in git; plan their move with %s"
-			return fmt.Sprintf(advice, workload.NameOf(collector), ref.Name, "kubectl apl migrate "+ref.Name+" --with-artifacts --dry-run")
+			return finding.Advicef(advice, workload.NameOf(collector), ref.Name, finding.Command("kubectl apl migrate", ref.Name, "--with-artifacts", "--dry-run"))
 		}
 	}
 	return ""

@@ -145,7 +145,7 @@ func (e unsearchedError) Error() string {
 		const format = "%s, and the Application of %s is not in this repository; pass that Application with -f"
 		return fmt.Sprintf(format, missed, first.app.Name)
 	case lacksChart:
-		return fmt.Sprintf("charts are missing for %s, and %s; %s", count, missed, move.FetchCharts)
+		return finding.Advicef("charts are missing for %s, and %s; %s", count, missed, move.FetchCharts()).String()
 	}
 	return fmt.Sprintf("%s, and %s could not be searched: %v", missed, count, first.err)
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 )
 
@@ -19,7 +20,7 @@ type wantedObject struct {
 	// built is the same for the object that a kustomization builds from this one, or nil.
 	built *keysearch.Want
 	// refusal says why the object cannot be wanted that way, or is "".
-	refusal string
+	refusal finding.Advice
 	// replaced is a masked field to which the saved text gives another value, or nil.
 	replaced treediff.Path
 	// mirrors is set if the object's images are to move. Each of them then moves whether or not the others can.
@@ -33,7 +34,10 @@ func wantsOf(wanted []wantedObject) (wants []keysearch.Want) {
 	return wants
 }
 
-const ofSecret = "a Secret's data does not belong in git; give the chart the name of an existing Secret, with kubectl apl values"
+func ofSecret() finding.Advice {
+	return "a Secret's data does not belong in git; give the chart the name of an existing Secret, with " +
+		finding.Command("kubectl apl values")
+}
 
 // wantAs returns the search's input for the object as it should be.
 func (t Target) wantAs(after map[string]any) keysearch.Want {

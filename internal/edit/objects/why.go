@@ -53,7 +53,7 @@ type FieldKey struct {
 	Origin *origin.Origin `json:"origin,omitempty"`
 	appedit.ValuePast
 	// Command changes the key, once its placeholder in capitals is replaced.
-	Command string `json:"command"`
+	Command finding.Advice `json:"command"`
 }
 
 // WhyRequest is the input of Why.
@@ -138,7 +138,8 @@ func (t Target) why(ctx context.Context, field treediff.Path) (*FieldOrigin, err
 // is a Secret, or if the field names a list item that the object lacks.
 func (t Target) maskedFor(ctx context.Context, field treediff.Path) (map[string]any, error) {
 	if t.isSecret() {
-		return nil, fmt.Errorf("%s: the fields of a Secret are not shown; kubectl apl values %s lists the keys", t.Name(), t.app.Name)
+		return nil, finding.Errorf("%s: the fields of a Secret are not shown; %s lists the keys",
+			t.Name(), finding.Command("kubectl apl values", t.app.Name))
 	}
 	conceal := t.app.shown
 	if isSetting(treediff.At(t.Object.Tree, field)) { // A plain setting is no secret of another app, so no other app is rendered.

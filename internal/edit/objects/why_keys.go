@@ -126,7 +126,7 @@ func (d keyDescriber) isMaskedInField(value any, field treediff.Path) bool {
 }
 
 // commandFor returns the command that changes a key, with a placeholder in capitals for what the user fills in.
-func (d keyDescriber) commandFor(source keysearch.Source) string {
+func (d keyDescriber) commandFor(source keysearch.Source) finding.Advice {
 	shown := itempath.Mask(source.Key, d.app.Detector.MaskPath)
 	name := itempath.String(shown)
 	if plain, err := itempath.Resolve(nil, shown); err == nil { // The path has no selector such as [name=A].
@@ -145,5 +145,5 @@ func (d keyDescriber) commandFor(source keysearch.Source) string {
 	default:
 		flag = "--set " + finding.ShellQuote(name+"=VALUE")
 	}
-	return d.hidden.Name(d.app.command("values", flag))
+	return d.app.command("values", flag).Map(d.hidden.Name)
 }

@@ -43,7 +43,7 @@ func (t Target) addLines(ctx context.Context, result *FieldOrigin, field treedif
 			key := FieldKey{
 				Fields: []string{t.app.shownPath(path)}, Key: mask.HideInName(secrets, t.app.shownPath(place.Path)), Set: true, Value: place.Value,
 				Origin: new(originOf(place)), ValuePast: t.app.repo.PastOfLine(ctx, t.app.App, originOf(place), secrets.Hide),
-				Command: "kubectl apl edit " + finding.ShellQuote(t.Name()) + " --app " + finding.ShellQuote(t.app.Name),
+				Command: finding.Command("kubectl apl edit", t.Name(), "--app", t.app.Name),
 			}
 			if isMasked {
 				key.Value = scalar.Value

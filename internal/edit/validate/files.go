@@ -134,7 +134,7 @@ func addFilesOf(entry preview.Entry, get func(name string) *textFile) {
 
 // mistakesIn returns the duplicate keys of a file, and its syntax errors, unless they have been reported.
 func (v *validator) mistakesIn(file *textFile) (found []finding.Finding) {
-	add := func(mistake *values.Error, severity finding.Severity, next string) {
+	add := func(mistake *values.Error, severity finding.Severity, next finding.Advice) {
 		if !slices.Contains(file.reported, mistake.Line) {
 			found = append(found, finding.Finding{
 				Rule: check.RuleParse, Severity: cmp.Or(v.severities[check.RuleParse], severity), App: file.app,

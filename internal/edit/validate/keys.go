@@ -175,7 +175,7 @@ func (v *validator) idleKeys(ctx context.Context, a *checkedApp) (found []findin
 	}
 	for _, idle := range a.Release().Idle(ctx, group.Where(leafKeys(a.App), isOwn)) {
 		why, next := idle.Explain(a.Detector)
-		found = append(found, appedit.FindingAt(a.App, idle.Key, overridestate.RuleIdle, finding.Info, why, next))
+		found = append(found, appedit.FindingAt(a.App, idle.Key, overridestate.RuleIdle, finding.Info, why, finding.Prose(next)))
 	}
 	return found
 }

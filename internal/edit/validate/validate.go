@@ -239,7 +239,8 @@ func (v *validator) helmDifferences(a appedit.App, entry preview.Entry) []findin
 			f.File = layer.File
 			f.Line, f.Column = layer.Position(key)
 		}
-		f.Next = "before Argo CD moves to Helm 4, compare the output of kubectl apl render with --helm=3 and with --helm=4"
+		f.Next = "before Argo CD moves to Helm 4, compare the output of " + finding.Command("kubectl apl render") +
+			" with --helm=3 and with --helm=4"
 		found[i] = f
 	}
 	return found
@@ -274,7 +275,7 @@ func masked(found []finding.Finding, hide func(string) string) []finding.Finding
 		if f := &found[i]; f.Rule != check.RuleSecret {
 			f.Path = hide(f.Path)
 			f.Message = hide(f.Message)
-			f.Next = hide(f.Next)
+			f.Next = f.Next.Map(hide)
 		}
 	}
 	return found

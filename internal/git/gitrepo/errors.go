@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"io/fs"
 	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // Sentinel errors, for use with errors.Is. The errors that wrap them add the location and the next step.
@@ -66,10 +68,10 @@ const (
 
 // Refusal is one reason why changes cannot be written or committed.
 type Refusal struct {
-	Err  error  // one of the sentinel errors
-	Path string // the affected path, or "" for the whole repository
-	Why  string // the cause, with the location of any rule or setting involved
-	Next string // the next step to take
+	Err  error          // one of the sentinel errors
+	Path string         // the affected path, or "" for the whole repository
+	Why  string         // the cause, with the location of any rule or setting involved
+	Next finding.Advice // the next step to take
 }
 
 // String returns the path, the cause and the next step on one line.

@@ -16,6 +16,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo/internal/gitconfig"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // Delegates returns the reasons why committing the changes needs the git binary: hooks, signing, filters, or the
@@ -60,7 +61,7 @@ func (r *Repo) review(ctx context.Context, changes []Change) (*review, error) {
 	return v, cmp.Or(v.checkRepo(), v.checkRuleFiles(), v.checkPaths(ctx))
 }
 
-func (v *review) refuse(err error, path, why, next string) {
+func (v *review) refuse(err error, path, why string, next finding.Advice) {
 	v.refusals = append(v.refusals, Refusal{err, path, why, next})
 }
 
@@ -81,14 +82,17 @@ func (v *review) refusedOrDirty(ctx context.Context) error {
 
 func (v *review) checkRepo() (err error) {
 	if v.untrusted {
-		v.refuse(ErrNotTrusted, "", "git does not trust a repo owned by another user", trustRepo+v.root)
+		v.refuse(ErrNotTrusted, "", "git does not trust a repo owned by another user", finding.Prose(trustRepo+v.root))
 	}
-	for _, op := range []struct{ file, what, next string }{
-		{"MERGE_HEAD", "a merge", "commit it, or run git merge --abort"},
-		{"rebase-merge", "a rebase", "run git rebase --continue or --abort"},
+	for _, op := range []struct {
+		file, what string
+		next       finding.Advice
+	}{
+		{"MERGE_HEAD", "a merge", "commit it, or run " + finding.Command("git merge --abort")},
+		{"rebase-merge", "a rebase", "run " + finding.Command("git rebase --continue") + " or --abort"},
 		{"rebase-apply", "a rebase or git am", "run git rebase or git am with --continue or --abort"},
 		{"CHERRY_PICK_HEAD", "a cherry-pick", "run git cherry-pick --continue or --abort"},
-		{"REVERT_HEAD", "a revert", "run git revert --continue or --abort"},
+		{"REVERT_HEAD", "a revert", "run " + finding.Command("git revert --continue") + " or --abort"},
 		{"sequencer", "a cherry-pick or revert", "run git cherry-pick or git revert with --continue or --abort"},
 		{"BISECT_LOG", "a bisect", "run git bisect reset"},
 	} {
@@ -102,7 +106,7 @@ func (v *review) checkRepo() (err error) {
 	}
 	if paths := slices.Sorted(maps.Keys(v.index.unmerged)); len(paths) > 0 {
 		why := fmt.Sprintf("the index has %d unmerged paths: %s", len(paths), listSome(paths))
-		v.refuse(ErrUnmerged, "", why, "resolve and commit them, or run git merge --abort")
+		v.refuse(ErrUnmerged, "", why, "resolve and commit them, or run "+finding.Command("git merge --abort"))
 	}
 	if v.head.Branch == "" && !v.detached {
 		v.refuse(ErrDetachedHead, "", "HEAD is detached", "check out a branch, or use --allow-detached")

@@ -21,6 +21,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/instances"
 	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/ops"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 const (
@@ -68,10 +69,10 @@ func (r *Runner) Create(ctx context.Context, o *ops.Operation, dryRun bool) erro
 	r.operation, r.followed, r.printed = o, map[string]*position{}, map[string]bool{}
 	err := r.request(context.WithoutCancel(ctx), "POST", "", []byte(phrase.JSON(o)), dryRun)
 	if apierrors.IsNotFound(err) {
-		return fmt.Errorf("%w; check -n, and that kubectl apl webhook manifests --instances is applied", err)
+		return finding.Errorf("%w; check -n, and that %s is applied", err, finding.Command("kubectl apl webhook manifests --instances"))
 	}
 	if errors.Is(err, context.DeadlineExceeded) && !dryRun {
-		return fmt.Errorf("%w; it may have been created: kubectl get operations -n %s", err, o.Namespace)
+		return finding.Errorf("%w; it may have been created: %s", err, finding.Command("kubectl get operations -n", o.Namespace))
 	}
 	return err
 }
@@ -92,7 +93,7 @@ func (r *Runner) Follow(ctx context.Context) (exitCode int, err error) {
 		case apierrors.IsNotFound(err):
 			return 0, fmt.Errorf("operation %s was deleted", o.Name)
 		case err != nil:
-			return 0, fmt.Errorf("%w; it may still be running: kubectl get operation %s -n %s", err, o.Name, o.Namespace)
+			return 0, finding.Errorf("%w; it may still be running: %s", err, finding.Command("kubectl get operation", o.Name, "-n", o.Namespace))
 		case o.Status.Phase == ops.Succeeded:
 			return 0, nil
 		case o.Finished():
@@ -107,8 +108,8 @@ func (r *Runner) Follow(ctx context.Context) (exitCode int, err error) {
 		select {
 		case <-late:
 			if len(r.followed) == 0 && (o.Spec.Type != ops.Runbook || o.Status.StartedAt == nil) { // a Workflow may be suspended
-				why := cmp.Or(r.waiting, "see kubectl get events -n "+o.Namespace)
-				return 0, r.stop(ctx, fmt.Sprintf("nothing started within %s (%s)", r.StartTimeout, why))
+				why := cmp.Or(finding.Prose(r.waiting), "see "+finding.Command("kubectl get events -n", o.Namespace))
+				return 0, r.stop(ctx, finding.Advicef("nothing started within %s (%s)", r.StartTimeout, why).String())
 			}
 		case <-ctx.Done():
 		case <-time.After(poll):

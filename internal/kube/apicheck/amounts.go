@@ -8,6 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -24,7 +25,7 @@ func tinyAmounts(o manifest.Object) (problems []dryrun.Problem) {
 		if meant := kubefields.MeantAmount(resource, amount); meant != "" {
 			problems = append(problems, dryrun.Problem{
 				Type: dryrun.Suspect, At: at, Message: "this amount is in bytes, or with m in thousandths of a byte, and too small to work",
-				Next: "write " + meant + " if you mean that", CannotBeMeant: true,
+				Next: finding.Prose("write " + meant + " if you mean that"), CannotBeMeant: true,
 			})
 		}
 	}

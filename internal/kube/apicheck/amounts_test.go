@@ -35,7 +35,7 @@ func TestTinyAmounts(t *testing.T) {
 			result := (&apicheck.Server{}).DryRun(t.Context(), dryrun.Request{Object: decodeFlow(t, name, tc.object)})
 			var got []string
 			for _, p := range result.Problems {
-				got = append(got, strings.TrimSuffix(strings.TrimPrefix(p.Next, "write "), " if you mean that"))
+				got = append(got, strings.TrimSuffix(strings.TrimPrefix(p.Next.String(), "write "), " if you mean that"))
 			}
 			if strings.Join(got, ", ") != tc.want || result.Refused() {
 				t.Errorf("got %+v, want %q", result, tc.want)

@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -155,7 +156,7 @@ func inWrongGroup(object map[string]any, gvk schema.GroupVersionKind) []dryrun.P
 			continue
 		}
 		return []dryrun.Problem{{
-			Type: dryrun.Suspect, At: values.Path{}.Key("apiVersion"), Next: "check whether the apiVersion should be " + version,
+			Type: dryrun.Suspect, At: values.Path{}.Key("apiVersion"), Next: finding.Prose("check whether the apiVersion should be " + version),
 			Message: "no known CRD has this kind, and the object has the fields of the built-in " + gvk.Kind,
 		}}
 	}

@@ -20,6 +20,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/argotypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/apitypes"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -67,7 +68,7 @@ func (s *Server) customBy(ctx context.Context, request dryrun.Request, definitio
 	if compiled.structural == nil {
 		problem := dryrun.Problem{At: values.Path{}.Key("apiVersion"), Message: "the CRD does not serve this version"}
 		if len(compiled.served) > 0 {
-			problem.Next = "use " + strings.Join(compiled.served, " or ")
+			problem.Next = finding.Prose("use " + strings.Join(compiled.served, " or "))
 		}
 		return dryrun.Result{Problems: []dryrun.Problem{problem}}
 	}

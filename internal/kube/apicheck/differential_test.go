@@ -216,7 +216,7 @@ func (d *differential) run(ctx context.Context, tr *trial) {
 		tr.faults = append(tr.faults, "the request was modified")
 	}
 	for _, p := range tr.ours.Problems {
-		if strings.Contains(strings.ToLower(p.Message+p.Next), planted) {
+		if strings.Contains(strings.ToLower(p.Message+p.Next.String()), planted) {
 			tr.faults = append(tr.faults, "a message quotes a value")
 		}
 		if !tr.mayPointAt(p, request.Before) {

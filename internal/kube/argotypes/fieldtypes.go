@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -62,7 +63,7 @@ func (c *checker) run(object map[string]any, want fields) []dryrun.Problem {
 	return c.problems
 }
 
-func (c *checker) add(at values.Path, message, next string) {
+func (c *checker) add(at values.Path, message string, next finding.Advice) {
 	if len(c.problems) < maxProblems {
 		c.problems = append(c.problems, dryrun.Problem{At: at, Message: message, Next: next})
 	}
@@ -70,7 +71,7 @@ func (c *checker) add(at values.Path, message, next string) {
 
 func (c *checker) check(value any, want shape, at values.Path) {
 	if !matches(value, want.name()) {
-		c.add(at, fmt.Sprintf("expected %s, but got %s", want.name(), phrase.Type(value)), c.advice(value, want.name()))
+		c.add(at, fmt.Sprintf("expected %s, but got %s", want.name(), phrase.Type(value)), finding.Prose(c.advice(value, want.name())))
 		return
 	}
 	object, _ := value.(map[string]any)
@@ -104,7 +105,7 @@ func (c *checker) checkFields(object map[string]any, names string, want shape, a
 		case object[name] != nil:
 			c.check(object[name], want, at.Key(name))
 		case required && c.required:
-			c.add(at.Key(name), "the field is required", "set it to "+string(want.name()))
+			c.add(at.Key(name), "the field is required", finding.Prose("set it to "+string(want.name())))
 		}
 	}
 }

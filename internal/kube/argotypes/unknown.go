@@ -6,6 +6,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -22,9 +23,9 @@ func (c *checker) checkUnknown(object map[string]any, want fields, at values.Pat
 			continue
 		}
 		problem := apitypes.UnknownField(at.Key(key))
-		problem.Next = strings.TrimPrefix(phrase.Suggest(key, known), "; ")
+		problem.Next = finding.Prose(strings.TrimPrefix(phrase.Suggest(key, known), "; "))
 		if home := homeOf(key); home != "" {
-			problem.Next = "in an Application, it belongs below " + home
+			problem.Next = finding.Prose("in an Application, it belongs below " + home)
 		}
 		if problem.Next != "" {
 			c.problems = append(c.problems, problem)

@@ -13,6 +13,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -137,7 +138,7 @@ func (s Subcommand) Parse(args []string, flags Flags) (targets []string, change 
 }
 
 func (s Subcommand) errUsage() error {
-	return fmt.Errorf("expected %s, as in kubectl apl set %s %s", s.Arguments, s.Name, s.Example)
+	return finding.Errorf("expected %s, as in %s", s.Arguments, finding.Command("kubectl apl set "+s.Name+" "+s.Example))
 }
 
 // Len returns the number of the change's arguments.
@@ -275,7 +276,7 @@ func parseImages(arguments []string, _ Flags) (edits []edit, err error) {
 func parseReplicas(arguments []string, _ Flags) ([]edit, error) {
 	count, err := strconv.ParseInt(strings.Join(arguments, " "), 10, 32)
 	if err != nil {
-		return nil, errors.New("expected one number after the target, as in kubectl apl set replicas deployment/wiki 3")
+		return nil, finding.Errorf("expected one number after the target, as in %s", finding.Command("kubectl apl set replicas deployment/wiki 3"))
 	}
 	return []edit{{apply: func(p place) { p.put(count) }}}, nil
 }

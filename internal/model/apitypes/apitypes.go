@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/client-go/kubernetes/scheme"
 
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -73,7 +74,7 @@ func unknownKind(gvk schema.GroupVersionKind) []Problem {
 	problem := Problem{At: values.Path{}.Key("kind"), Message: "this apiVersion has no such kind", Next: "kubectl api-resources lists both"}
 	for kind := range scheme.Scheme.KnownTypes(gvk.GroupVersion()) {
 		if strings.EqualFold(kind, gvk.Kind) {
-			problem.Next = "write kind: " + kind
+			problem.Next = finding.Prose("write kind: " + kind)
 			return []Problem{problem}
 		}
 	}
@@ -88,7 +89,7 @@ func names(u *unstructured.Unstructured) (out []Problem) {
 	check := func(what string, at values.Path, faults []string) {
 		if len(faults) > 0 {
 			rule, _, _ := strings.Cut(faults[0], " (e.g.")
-			out = append(out, Problem{At: at, Message: "invalid " + what, Next: rule})
+			out = append(out, Problem{At: at, Message: "invalid " + what, Next: finding.Prose(rule)})
 		}
 	}
 	metadata := values.Path{}.Key("metadata")

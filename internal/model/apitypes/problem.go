@@ -1,6 +1,9 @@
 package apitypes
 
-import "github.com/kubectl-apl/kubectl-apl/pkg/values"
+import (
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
 
 // Type says what the API server does about a problem.
 type Type int
@@ -40,7 +43,8 @@ type Problem struct {
 	// are the user's text, so mask them before they are shown.
 	At values.Path
 	// Message is the API server's reason, without the values of the object. Next is advice, and may be empty.
-	Message, Next string
+	Message string
+	Next    finding.Advice
 	// Condition is set for the type Conditional, as in "if the claim is bound".
 	Condition string
 	// CannotBeMeant is true for a Suspect value that is a slip for certain, such as the memory 512m.

@@ -146,7 +146,7 @@ func (a *Application) metadata() map[string]any { return child(a.object, "metada
 func (a *Application) spec() map[string]any     { return child(a.object, "spec") }
 
 // finding returns a finding about the Application, labeled with its app ID or, if that is invalid, its name.
-func (a *Application) finding(severity finding.Severity, rule, path, message, next string) finding.Finding {
+func (a *Application) finding(severity finding.Severity, rule, path, message string, next finding.Advice) finding.Finding {
 	name := a.Name()
 	if id, err := a.ID(); err == nil {
 		name = id.String()

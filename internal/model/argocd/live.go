@@ -100,11 +100,11 @@ type liveBuilder struct {
 	app *Application
 }
 
-func (l *liveBuilder) warn(rule, path, message, next string) {
+func (l *liveBuilder) warn(rule, path, message string, next finding.Advice) {
 	l.Warnings = append(l.Warnings, l.app.finding(finding.Warning, rule, path, message, next))
 }
 
-func (l *liveBuilder) block(rule, path, message, next string) {
+func (l *liveBuilder) block(rule, path, message string, next finding.Advice) {
 	l.Blocking = append(l.Blocking, l.app.finding(finding.Error, rule, path, message, next))
 }
 

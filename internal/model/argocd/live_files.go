@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -30,7 +31,7 @@ func (l *liveBuilder) files(s Source) {
 	case len(files) == 0:
 	case l.app.readsOurFiles(s) && s.hasInline():
 		l.block(RuleValueFiles, at, "the Application mixes the managed and custom files with other Helm values",
-			"move those values to the custom file and remove "+strings.Join(inlineFields(), ", "))
+			finding.Prose("move those values to the custom file and remove "+strings.Join(inlineFields(), ", ")))
 	case l.app.readsOurFiles(s):
 		l.Origin, l.At = OriginFiles, at
 	default:

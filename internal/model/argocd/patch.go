@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // objectName matches Application and namespace names, which need no quoting in a shell.
@@ -23,7 +25,7 @@ type operation struct {
 //
 // The patch also removes a last-applied annotation that holds the old source and its values. spec.source is removed
 // rather than set to null, because a null would make the next server-side apply fail.
-func (a *Application) dropSource() string {
+func (a *Application) dropSource() finding.Advice {
 	namespace := a.Namespace()
 	if namespace == "" {
 		namespace = Namespace
@@ -54,14 +56,14 @@ func (a *Application) dropSource() string {
 }
 
 // EndAutomation returns the kubectl command that disables an Application's automated sync.
-func EndAutomation(namespace, name string) string {
+func EndAutomation(namespace, name string) finding.Advice {
 	return patchCommand(namespace, name, `[{"op":"remove","path":"/spec/syncPolicy/automated"}]`)
 }
 
 // patchCommand returns the kubectl command for a JSON patch of an Application. It uses the full resource name, because
 // kubectl may resolve a bare "application" to another API group.
-func patchCommand(namespace, name, patch string) string {
-	return fmt.Sprintf("kubectl patch applications.argoproj.io %s -n %s --type json -p '%s'", name, namespace, patch)
+func patchCommand(namespace, name, patch string) finding.Advice {
+	return finding.Command("kubectl patch applications.argoproj.io", name, "-n", namespace, "--type", "json", "-p", patch)
 }
 
 // AppliedSource reports whether the last-applied annotation contains a spec.source.

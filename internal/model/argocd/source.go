@@ -40,7 +40,7 @@ func (a *Application) ChartSource() (Source, error) {
 
 // chartSource is like ChartSource, but returns the error as a finding.
 func (a *Application) chartSource() (Source, *finding.Finding) {
-	refuse := func(path, message, next string) (Source, *finding.Finding) {
+	refuse := func(path, message string, next finding.Advice) (Source, *finding.Finding) {
 		f := a.finding(finding.Error, RuleSource, path, message, next)
 		return Source{}, &f
 	}

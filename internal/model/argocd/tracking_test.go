@@ -104,7 +104,7 @@ func TestPauseOperator(t *testing.T) {
 	if got := argocd.PauseOperator(own(map[string]any{"prune": true})); got != scale {
 		t.Errorf("it does not heal itself: got %s", got)
 	}
-	if got := argocd.PauseOperator(own(map[string]any{"selfHeal": true})); got != argocd.EndAutomation("argocd", argocd.OperatorApp)+" (or Argo CD scales it up again), then "+scale {
+	if got := argocd.PauseOperator(own(map[string]any{"selfHeal": true})); got.String() != (argocd.EndAutomation("argocd", argocd.OperatorApp) + " (or Argo CD scales it up again), then " + scale).String() {
 		t.Errorf("it heals itself: got %s", got)
 	}
 }

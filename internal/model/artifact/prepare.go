@@ -31,7 +31,7 @@ func (p *preparer) prepare(i *Item) {
 	}
 	if i.Object.Kind() == (GroupKind{"argoproj.io", "Application"}) {
 		i.addFinding(finding.Error, ruleApplication, "an Application cannot be a release artifact",
-			"remove it from the release, or use kubectl apl migrate APP")
+			"remove it from the release, or use "+finding.Command("kubectl apl migrate APP"))
 		return
 	}
 	changes, ok := p.resolveNamespace(i)
@@ -44,7 +44,8 @@ func (p *preparer) prepare(i *Item) {
 	}
 	if metadata, err = p.declare(i, metadata); err != nil || i.Left != "" {
 		if err != nil {
-			i.addFinding(finding.Error, ruleWrite, "cannot write the resource as declared: "+err.Error(), "export it with kubectl apl export")
+			i.addFinding(finding.Error, ruleWrite, "cannot write the resource as declared: "+err.Error(), "export it with "+
+				finding.Command("kubectl apl export"))
 		}
 		return
 	}

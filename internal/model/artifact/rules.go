@@ -24,7 +24,7 @@ const (
 )
 
 // addFinding adds a finding at the first line of the item's object.
-func (i *Item) addFinding(severity finding.Severity, rule, message, next string) {
+func (i *Item) addFinding(severity finding.Severity, rule, message string, next finding.Advice) {
 	i.Findings = append(i.Findings, finding.Finding{Rule: rule, Severity: severity, App: appOf(i.Release), File: i.Source, Line: i.Object.Line,
 		Path: i.Object.Place(), Message: message, Next: next})
 }

@@ -301,7 +301,7 @@ secrets:
 		},
 		"BadBytes": {
 			reason: "What is no text is said to be none.",
-			text:   "exclude: \x00\n",
+			text:   "exclude: \x01\n",
 			want:   []string{".apl.yaml:1:1: invalid YAML: control characters are not allowed; fix the YAML near this line"},
 		},
 		"NotUTF8": {

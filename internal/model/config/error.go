@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // Problem is one error in the file, with a next step. Line and Column count from 1; 0 means unknown.
@@ -12,7 +14,7 @@ type Problem struct {
 	Line    int
 	Column  int
 	Message string
-	Next    string
+	Next    finding.Advice
 }
 
 // Error is returned for an invalid file. It holds all problems, sorted by position.
@@ -45,4 +47,12 @@ func newError(name string, problems []Problem) *Error {
 		return cmp.Or(cmp.Compare(a.Line, b.Line), cmp.Compare(a.Column, b.Column))
 	})
 	return &Error{Name: name, Problems: slices.Compact(problems)} // a YAML alias repeats its anchor's problems
+}
+
+// Advice implements finding.Adviser.
+func (e *Error) Advice() (advice finding.Advice) {
+	for _, p := range e.Problems {
+		advice += p.Next
+	}
+	return advice
 }

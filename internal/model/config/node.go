@@ -8,6 +8,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // maxShown is how many bytes of the file a message may quote.
@@ -16,7 +17,7 @@ const maxShown = 64
 // mapping returns the values of a map by key, or nil if n is not a map. The keys argument lists the allowed keys.
 func (r *reader) mapping(n *yaml.Node, what, keys string) map[string]*yaml.Node {
 	if n.Kind != yaml.MappingNode {
-		r.problem(n, fmt.Sprintf("%s is %s, not a map", what, kindOf(n)), "write it as a map with the keys "+keys)
+		r.problem(n, fmt.Sprintf("%s is %s, not a map", what, kindOf(n)), finding.Prose("write it as a map with the keys "+keys))
 		return nil
 	}
 	known := map[string]bool{}
@@ -34,7 +35,7 @@ func (r *reader) mapping(n *yaml.Node, what, keys string) map[string]*yaml.Node 
 		case key.Tag == "!!merge":
 			merged = append(merged, value)
 		case key.Kind != yaml.ScalarNode || key.Tag != "!!str" || !known[key.Value]:
-			r.problem(key, fmt.Sprintf("%s has an unknown key %s", what, quoteKey(key)), "the known keys are "+keys)
+			r.problem(key, fmt.Sprintf("%s has an unknown key %s", what, quoteKey(key)), finding.Prose("the known keys are "+keys))
 		case again:
 			r.problem(key, fmt.Sprintf("duplicate key %s (first at line %d)", key.Value, before.Line), "keep one of the two")
 		default:
@@ -62,7 +63,7 @@ func (r *reader) list(n *yaml.Node, key string) []*yaml.Node {
 }
 
 // text returns the string under a key of an entry. It reports a problem if the string is missing or blank.
-func (r *reader) text(entry *yaml.Node, fields map[string]*yaml.Node, key, next string) string {
+func (r *reader) text(entry *yaml.Node, fields map[string]*yaml.Node, key string, next finding.Advice) string {
 	n := fields[key]
 	switch {
 	case n == nil:

@@ -53,8 +53,8 @@ type reader struct {
 	problems []Problem
 }
 
-func (r *reader) problem(n *yaml.Node, message, next string) {
-	next = cmp.Or(yamltext.Pasted(n.Value), next)
+func (r *reader) problem(n *yaml.Node, message string, next finding.Advice) {
+	next = cmp.Or(finding.Prose(yamltext.Pasted(n.Value)), next)
 	r.problems = append(r.problems, Problem{Line: max(n.Line, 1), Column: max(n.Column, 1), Message: message, Next: next})
 }
 
@@ -86,7 +86,7 @@ func (r *reader) file(root *yaml.Node) {
 		r.preview(n)
 	}
 	if n := entries["recording"]; n != nil && !isNull(n) {
-		const next = "name a folder in this repo that kubectl apl record has written"
+		next := "name a folder in this repo that " + finding.Command("kubectl apl record") + " has written"
 		r.config.Recording = path.Clean(r.text(root, entries, "recording", next))
 		if !fs.ValidPath(r.config.Recording) {
 			r.problem(n, "the recording is not below this file's folder", next)

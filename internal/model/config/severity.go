@@ -3,7 +3,6 @@ package config
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"maps"
 	"slices"
 
@@ -39,12 +38,12 @@ func SeveritiesBelowError(c *Config) Severities {
 
 // CheckRuleIDs returns an error with the position of each rule in c that is not known. The message suggests a similar rule, or
 // else ends with the next step.
-func CheckRuleIDs(c *Config, known []string, next string) error {
+func CheckRuleIDs(c *Config, known []string, next finding.Advice) error {
 	var problems []error
 	for _, r := range c.Rules {
 		if !slices.Contains(known, r.Rule) {
-			hint := cmp.Or(phrase.Suggest(r.Rule, known), "; "+next)
-			problems = append(problems, fmt.Errorf("%s:%d:%d: unknown rule %q%s", layout.ConfigFile, r.Line, r.Column, r.Rule, hint))
+			hint := cmp.Or(finding.Prose(phrase.Suggest(r.Rule, known)), "; "+next)
+			problems = append(problems, finding.Errorf("%s:%d:%d: unknown rule %q%s", layout.ConfigFile, r.Line, r.Column, r.Rule, hint))
 		}
 	}
 	return errors.Join(problems...)

@@ -9,6 +9,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
@@ -51,7 +52,7 @@ func syntaxProblem(text []byte) Problem {
 		return Problem{Message: "invalid YAML", Next: "write the file as one YAML map"}
 	}
 	message, next, _ := strings.Cut(at.Message, "; ")
-	return Problem{at.Line, at.Column, "invalid YAML: " + message, cmp.Or(next, "fix the YAML near this line")}
+	return Problem{at.Line, at.Column, "invalid YAML: " + message, finding.Prose(cmp.Or(next, "fix the YAML near this line"))}
 }
 
 // expand replaces each alias below root with a copy of its anchor's node, at the alias's position. It reports a problem

@@ -201,6 +201,10 @@ func TestNoise(t *testing.T) {
 			if tc.old != "" && cmp.Equal(after, noisy("dddd", "4", "")) {
 				t.Fatal("nothing was replaced")
 			}
+			noise, err := manifest.Noise(before, noisy("aaaa", "1", ""))
+			if err != nil {
+				t.Fatal(err)
+			}
 			noiseAfter, err := manifest.Noise(after, change(noisy("bbbb", "2", "")))
 			if err != nil {
 				t.Fatal(err)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/santhosh-tekuri/jsonschema/v5"
 
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -90,7 +91,7 @@ func (r *reader) closest(e *jsonschema.ValidationError) []Violation {
 	}
 	note := fmt.Sprintf("this is the closest of %d schema alternatives for %s", len(e.Causes), shorten(path.String()))
 	for i := range best {
-		best[i].Next = strings.TrimPrefix(best[i].Next+"; "+note, "; ")
+		best[i].Next = finding.JoinAdvice("; ", best[i].Next, finding.Prose(note))
 	}
 	return best
 }

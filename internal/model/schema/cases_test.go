@@ -20,7 +20,7 @@ type told struct {
 func tell(r schema.Report) []told {
 	var list []told
 	for _, v := range r.Violations {
-		list = append(list, told{v.Path.String(), v.Keyword, v.Message, v.Next})
+		list = append(list, told{v.Path.String(), v.Keyword, v.Message, v.Next.String()})
 	}
 	return list
 }
@@ -224,7 +224,7 @@ func TestSchemasThatDoNotCompile(t *testing.T) {
 			if c.place != "" && e.Place != c.place {
 				t.Errorf("%s: at %q, want %q: %v", c.reason, e.Place, c.place, err)
 			}
-			if !strings.Contains(e.Message, c.message) || !strings.Contains(e.Next, c.next) || e.Next == "" || len(e.Error()) > 1000 {
+			if !strings.Contains(e.Message, c.message) || !strings.Contains(e.Next.String(), c.next) || e.Next == "" || len(e.Error()) > 1000 {
 				t.Errorf("%s: %v; next: %s", c.reason, err, e.Next)
 			}
 		})

@@ -12,6 +12,7 @@ import (
 
 	"github.com/santhosh-tekuri/jsonschema/v5"
 
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -95,11 +96,11 @@ func isLatest(doc any) bool {
 
 // olderDraft returns advice to set $schema if the schema compiles as draft 7 or 4, which Helm accepted up to 3.18.4.
 // Otherwise it returns the advice that was passed in.
-func (s *Schema) olderDraft(m map[string]any, next string) string {
+func (s *Schema) olderDraft(m map[string]any, next finding.Advice) finding.Advice {
 	for _, draft := range []string{"draft-07", "draft-04"} {
 		m["$schema"] = "http://json-schema.org/" + draft + "/schema#"
 		if s.compile() == nil {
-			return "ask the chart's maintainers to set $schema to " + draft + ": Helm 3.18.5+ assumes draft 2020-12"
+			return finding.Prose("ask the chart's maintainers to set $schema to " + draft + ": Helm 3.18.5+ assumes draft 2020-12")
 		}
 	}
 	return next

@@ -1,6 +1,10 @@
 package schema
 
-import "errors"
+import (
+	"errors"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
 
 // The sentinel errors that an Error wraps. Each means that the values were not validated.
 var (
@@ -23,8 +27,8 @@ type Error struct {
 	Name    string // the name that the caller gave the schema
 	Place   string // a JSON pointer into the schema; "" for the whole schema
 	Message string
-	Next    string // the suggested next step
-	Err     error  // one of the Err variables above
+	Next    finding.Advice // the suggested next step
+	Err     error          // one of the Err variables above
 }
 
 // Error returns "name#place: message".

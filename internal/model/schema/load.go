@@ -9,6 +9,8 @@ import (
 	"io/fs"
 	"net/url"
 	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // maxDocuments limits the documents that one schema loads. MaxSize limits their total size.
@@ -41,7 +43,7 @@ func (s *Schema) load(ref string) (io.ReadCloser, error) {
 	root, err := s.document(place)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		e.Next = fmt.Sprintf("save a copy as DIR/%s and pass --schema-dir DIR, or %s", shorten(place), e.Next)
+		e.Next = finding.Advicef("save a copy as DIR/%s and pass --schema-dir DIR, or %s", shorten(place), e.Next)
 		return nil, e
 	case err != nil:
 		e.Message = fmt.Sprintf("cannot load schema reference %q from %s: %v", shorten(ref), shorten(place), err)

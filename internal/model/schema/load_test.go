@@ -151,7 +151,7 @@ func TestReferencesToOtherDocuments(t *testing.T) {
 			}
 			var e *schema.Error
 			if errors.As(err, &e) {
-				if !strings.Contains(e.Message, c.message) || !strings.Contains(e.Next, c.next) {
+				if !strings.Contains(e.Message, c.message) || !strings.Contains(e.Next.String(), c.next) {
 					t.Errorf("%s: got %q, %q", c.reason, e.Message, e.Next)
 				}
 				return

@@ -11,6 +11,7 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v5"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -22,7 +23,7 @@ func (r *reader) violations(e *jsonschema.ValidationError) []Violation {
 	v := Violation{Path: path, SchemaPath: pointer, Keyword: keywordOf(pointer)}
 	if e.Message == "not allowed" {
 		v.Keyword, v.Message = "false", "not allowed here"
-		v.Next = globalHint(path)
+		v.Next = finding.Prose(globalHint(path))
 		return []Violation{v}
 	}
 	at := r.schema.at(e.AbsoluteKeywordLocation)
@@ -43,11 +44,11 @@ func (r *reader) violations(e *jsonschema.ValidationError) []Violation {
 		v.Near = r.schema.dependent(path, e.AbsoluteKeywordLocation)
 	}
 	if inPropertyNames(e.KeywordLocation) {
-		v.Keyword, v.Message, v.Next = "propertyNames", "invalid key name: "+v.Message, globalHint(path)
+		v.Keyword, v.Message, v.Next = "propertyNames", "invalid key name: "+v.Message, finding.Prose(globalHint(path))
 		return []Violation{v}
 	}
 	if v.Keyword == "type" {
-		v.Next = typeHint(at, value)
+		v.Next = finding.Prose(typeHint(at, value))
 	}
 	return []Violation{v}
 }
@@ -177,9 +178,9 @@ func unknownKeys(v Violation, at, m map[string]any) []Violation {
 		one := v
 		one.Path = v.Path.Key(key)
 		one.Message = "unknown key: not allowed by the schema"
-		one.Next = globalHint(one.Path)
+		one.Next = finding.Prose(globalHint(one.Path))
 		if near := phrase.Nearest(key, names); near != "" && one.Next == "" {
-			one.Next = fmt.Sprintf("did you mean %q?", shorten(near))
+			one.Next = finding.Advicef("did you mean %q?", shorten(near))
 		}
 		list = append(list, one)
 		if len(list) > MaxViolations {

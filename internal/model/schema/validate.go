@@ -11,6 +11,7 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v5"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -23,7 +24,7 @@ type Violation struct {
 	SchemaPath string // a JSON pointer to the keyword in the schema
 	Keyword    string // "type", "required", ...; "false" where the schema allows nothing
 	Message    string
-	Next       string // the suggested next step, or ""
+	Next       finding.Advice // the suggested next step, or ""
 
 	// Near lists paths that locate the problem better than Path does. The first is a missing key, which a null may have
 	// deleted. It is followed by the key that depends on the missing one, if any.

@@ -63,7 +63,7 @@ func (d *Detector) Knows(rule string) bool {
 	return slices.ContainsFunc(Rules(), func(r Rule) bool { return r.ID == rule })
 }
 
-func describe(h Hit) (message, next string) {
+func describe(h Hit) (message string, next finding.Advice) {
 	message = h.Rule
 	for _, r := range Rules() {
 		if r.ID == h.Rule {
@@ -76,7 +76,7 @@ func describe(h Hit) (message, next string) {
 	case h.Severity == finding.Info:
 		return message + " (placeholder)", "make sure it is replaced before use"
 	case h.unfinished():
-		return message, "shorten it, or commit it to git: kubectl apl validate has no such limit"
+		return message, "shorten it, or commit it to git: " + finding.Command("kubectl apl validate") + " has no such limit"
 	case h.Rule == RuleUnscanned:
 		return message, "shorten or flatten it, or accept the place under secrets: in .apl.yaml"
 	case h.Rule == RuleObject:

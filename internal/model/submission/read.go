@@ -32,7 +32,7 @@ func Read(object *corev1.ConfigMap) (*Submission, []finding.Finding) {
 	r := &faults{file: "ConfigMap " + object.Namespace + "/" + object.Name}
 	if object.Namespace != Namespace {
 		r.add("metadata.namespace", fmt.Sprintf("custom values must be submitted in namespace %s", Namespace),
-			fmt.Sprintf("create the ConfigMap in namespace %s, or remove its label %s", Namespace, Label))
+			finding.Advicef("create the ConfigMap in namespace %s, or remove its label %s", Namespace, Label))
 	}
 	if !Is(object) {
 		r.add("metadata.labels", fmt.Sprintf("missing label %s: %s", Label, LabelCustom), "add the label")
@@ -53,7 +53,7 @@ type faults struct {
 	list []finding.Finding
 }
 
-func (r *faults) add(path, message, next string) {
+func (r *faults) add(path, message string, next finding.Advice) {
 	r.list = append(r.list, finding.Finding{Rule: Rule, Severity: finding.Error, File: r.file, Path: path, Message: message, Next: next})
 }
 

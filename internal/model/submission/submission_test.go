@@ -94,7 +94,7 @@ func TestRead(t *testing.T) {
 				t.Errorf("%s: got %v", test.reason, faults)
 			}
 			for _, f := range faults {
-				if part := test.want[f.Path]; part == "" || !strings.Contains(f.Message, part) || f.Next == "" || strings.Contains(f.Message+f.Next, "s3cr3t") {
+				if part := test.want[f.Path]; part == "" || !strings.Contains(f.Message, part) || f.Next == "" || strings.Contains(f.Message+f.Next.String(), "s3cr3t") {
 					t.Errorf("%s: got %+v", test.reason, f)
 				}
 			}

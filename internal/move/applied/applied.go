@@ -64,7 +64,7 @@ func OperatorOwns(live *argocd.Application) bool {
 
 // Values returns the text of the managed values. The error is a valuesinput.FindingError.
 func (r Release) Values() ([]byte, error) {
-	refuse := func(rule, message, next string) ([]byte, error) {
+	refuse := func(rule, message string, next finding.Advice) ([]byte, error) {
 		return nil, valuesinput.FindingError{Rule: rule, Severity: finding.Error, Message: message, Next: next}
 	}
 	text := kubefields.NestedString(r.Live.Object(), "spec", "source", "helm", "values")

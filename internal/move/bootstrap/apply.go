@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // ErrNotKept is wrapped in the error for an object that the API server stored differently than it was applied.
@@ -38,7 +39,7 @@ func (p *Plan) Carry(ctx context.Context, applied func(o *Object)) error {
 				o.Kind, o.Name, ErrNotKept, strings.Join(left, ", "))
 		}
 		if o.Sync == SyncManual && automated(got) { // an apply cannot remove a field that another manager also owns
-			return fmt.Errorf("apply %s %s: %w: auto-sync is still on; turn it off: %s",
+			return finding.Errorf("apply %s %s: %w: auto-sync is still on; turn it off: %s",
 				o.Kind, o.Name, ErrNotKept, argocd.EndAutomation(o.Namespace, o.Name))
 		}
 		applied(o)

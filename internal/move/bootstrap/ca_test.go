@@ -116,7 +116,7 @@ func testCustomCA(t *testing.T, w *world) {
 					t.Error("it is not refused")
 				}
 				for _, f := range p.Findings {
-					if strings.Contains(f.Message+f.Next, "otter-umbrella-83") || strings.Contains(f.Message+f.Next, "BEGIN") {
+					if strings.Contains(f.Message+f.Next.String(), "otter-umbrella-83") || strings.Contains(f.Message+f.Next.String(), "BEGIN") {
 						t.Errorf("a value is shown: %v", f)
 					}
 				}

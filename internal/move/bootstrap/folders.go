@@ -60,7 +60,7 @@ func (p *Plan) folders(files []string) []*folderApp {
 	if !hasFileIn(files, layout.ApplicationsDir) {
 		p.add(finding.Finding{Rule: RuleFolder, Severity: finding.Warning, App: p.RootApp, File: layout.ApplicationsDir,
 			Message: "no Application files in HEAD, so the root app will show ComparisonError",
-			Next:    "run kubectl apl migrate, then push"})
+			Next:    "run " + finding.Command("kubectl apl migrate") + ", then push"})
 	}
 	return out
 }

@@ -33,7 +33,8 @@ func (p *Plan) twoOwners(f *folderApp, files []string) {
 		p.add(finding.Finding{Rule: preflight.RuleOverlap, Severity: finding.Error, App: f.Name, File: both[0],
 			Message: fmt.Sprintf("Application %s in namespace %s auto-syncs %d of the resources of %s; two owners can delete them",
 				other.Name(), other.Namespace(), len(both), f.Name),
-			Next: "run kubectl apl migrate --artifacts first (for -artifacts apps), remove the files, or pass --sync=manual"})
+			Next: "run " + finding.Command("kubectl apl migrate --artifacts") +
+				" first (for -artifacts apps), remove the files, or pass --sync=manual"})
 	}
 }
 

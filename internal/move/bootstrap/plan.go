@@ -133,7 +133,7 @@ func (p *Plan) probe(ctx context.Context) error {
 			p.add(finding.Finding{
 				Rule: RuleMissing, Severity: finding.Error, App: o.Name,
 				Message: fmt.Sprintf("namespace %s not found for %s %s", o.Namespace, o.Kind, o.Name),
-				Next:    "install its component first, or run kubectl create namespace " + o.Namespace,
+				Next:    "install its component first, or run " + finding.Command("kubectl create namespace", o.Namespace),
 			})
 		case err != nil:
 			return fmt.Errorf("check %s %s: %w", o.Kind, o.Name, err)
@@ -150,7 +150,7 @@ func (p *Plan) conflict(o *Object, conflict *cluster.ConflictError) {
 		f := finding.Finding{
 			Rule: RuleConflict, Severity: finding.Error, App: o.Name, Path: c.Field,
 			Message: "this field of the " + o.Kind + " belongs to field manager " + c.Manager,
-			Next:    "review the field, then pass --force-conflicts to take it from " + c.Manager,
+			Next:    finding.Prose("review the field, then pass --force-conflicts to take it from " + c.Manager),
 		}
 		if c.Manager == preflight.OperatorManager {
 			f.Next += ", which restores it unless paused"

@@ -51,7 +51,7 @@ func (p *Plan) overlaps(f *folderApp, files []string) {
 			if f.root {
 				next += ", or pass --root-app=" + other.Name()
 			}
-			p.add(finding.Finding{Rule: preflight.RuleOverlap, Severity: finding.Error, App: f.Name, Next: next,
+			p.add(finding.Finding{Rule: preflight.RuleOverlap, Severity: finding.Error, App: f.Name, Next: finding.Prose(next),
 				Message: fmt.Sprintf("Application %s in namespace %s syncs %s, which overlaps with %s (%s)",
 					other.Name(), other.Namespace(), cmp.Or(d.Path, "the root"), f.Name, f.Path)})
 			break

@@ -88,7 +88,7 @@ const maxAttempts = 5
 // digest to that of the text just committed, because the next run would otherwise report a conflict.
 func (s *Submission) rebase(ctx context.Context, c Cluster) error {
 	f := finding.Finding{Rule: RuleChanged, Severity: finding.Warning, App: s.App,
-		Message: "the submission changed during collection", Next: "run kubectl apl collect again"}
+		Message: "the submission changed during collection", Next: "run " + finding.Command("kubectl apl collect") + " again"}
 	for range maxAttempts {
 		live, err := c.ConfigMap(ctx, s.live.Namespace, s.live.Name)
 		if errors.Is(err, cluster.ErrNotFound) {

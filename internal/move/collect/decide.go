@@ -42,7 +42,8 @@ func (s *Submission) decide(ctx context.Context, in Input) error {
 		return nil
 	}
 	if !found {
-		s.refuse(fault(RuleNotMoved, "custom values file not found in HEAD", "run kubectl apl migrate "+finding.ShellQuote(s.App)+", or update the clone"))
+		s.refuse(fault(RuleNotMoved, "custom values file not found in HEAD", "run "+finding.Command("kubectl apl migrate", s.App)+
+			", or update the clone"))
 		return nil
 	}
 	live, err := s.application(ctx, in)
@@ -138,7 +139,8 @@ func (s *Submission) application(ctx context.Context, in Input) (*argocd.Applica
 // compare sets the action by comparing the custom file in HEAD with the submission's text and base. acceptUnseen allows
 // a submission without a base to replace existing values.
 func (s *Submission) compare(now string, acceptUnseen bool) {
-	again := "have it redone on the current file, which kubectl apl submit " + s.App + " --current prints"
+	again := "have it redone on the current file, which " + finding.Command("kubectl apl submit", s.App, "--current").ForOthers() +
+		" prints"
 	switch {
 	case yamltext.SameText([]byte(now), []byte(s.text)):
 		s.Action, s.Reason, s.inHead = Mark, "already in git", true
@@ -148,15 +150,15 @@ func (s *Submission) compare(now string, acceptUnseen bool) {
 		return
 	case s.base == "":
 		s.reject(Conflict, fault(RuleConflict, "would replace values in git that the submitter may not have seen",
-			again+"; or review the diff and pass --accept-unseen="+s.App))
+			again+"; or review the diff and pass --accept-unseen="+finding.Prose(s.App)))
 	default:
 		s.reject(Conflict, fault(RuleConflict, "the custom file changed in git after the submitter read it",
 			again+"; or merge it by hand and withdraw it: "+s.withdrawCommand()))
 	}
 }
 
-func (s *Submission) withdrawCommand() string {
-	return "kubectl delete configmap " + s.ConfigMap + " -n " + submission.Namespace
+func (s *Submission) withdrawCommand() finding.Advice {
+	return finding.Command("kubectl delete configmap", s.ConfigMap, "-n", submission.Namespace)
 }
 
 // hasNoValues reports whether a custom file sets no values, like the one migrate writes for an app without overrides.

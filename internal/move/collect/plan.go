@@ -100,7 +100,7 @@ func (s *Submission) reject(action Action, faults ...finding.Finding) {
 	}
 }
 
-func fault(rule, message, next string) finding.Finding {
+func fault(rule, message string, next finding.Advice) finding.Finding {
 	return finding.Finding{Rule: rule, Severity: finding.Error, Message: message, Next: next}
 }
 

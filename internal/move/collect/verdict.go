@@ -47,7 +47,7 @@ func parseViolation(line string, severity finding.Severity) finding.Finding {
 	}
 	f.Message = line
 	if i := strings.LastIndex(line, "; "); i > 0 {
-		f.Message, f.Next = line[:i], line[i+len("; "):]
+		f.Message, f.Next = line[:i], finding.StoredAdvice(line[i+len("; "):])
 	}
 	return f
 }

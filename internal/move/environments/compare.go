@@ -19,7 +19,7 @@ import (
 
 // compare fills in how an upgrade changes one environment, and returns what speaks against it.
 func (f *Fleet) compare(ctx context.Context, r Renderer, e *Environment, to string, out *Compared) (found []finding.Finding) {
-	add := func(rule string, severity finding.Severity, message, next string) {
+	add := func(rule string, severity finding.Severity, message string, next finding.Advice) {
 		found = append(found, finding.Finding{Rule: rule, Severity: severity, App: e.ID(), Message: message, Next: next})
 	}
 	next := e.Chart

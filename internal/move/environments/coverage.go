@@ -58,11 +58,11 @@ func (f *Fleet) appsWithoutClone() (found []finding.Finding) {
 		}
 		missing := finding.Finding{Rule: ruleUnproven, Severity: finding.Warning, App: name,
 			Message: "the app's Ground environments were not compared: --apps has no " + AppFile + " for it",
-			Next:    "if it has any, add its repo to " + f.Apps}
+			Next:    finding.Prose("if it has any, add its repo to " + f.Apps)}
 		// An app that names no repo, or whose repo has no cicd.yaml, may well have no Ground environments.
 		if url != "" && !f.hasClone(name) && !f.hasClone(repoName(url)) {
 			missing.Severity = finding.Error
-			missing.Next = "clone " + argocd.RedactURL(url) + " beside the other apps, and pass their folder as --apps"
+			missing.Next = finding.Prose("clone " + argocd.RedactURL(url) + " beside the other apps, and pass their folder as --apps")
 			missing = identity.child("appRepoUrl").finding(missing)
 		}
 		found = append(found, missing)

@@ -77,7 +77,7 @@ func (f *Fleet) openDocument(dir, name string, index int) (root node, ok bool) {
 	root.file = &file{fleet: f, text: text, index: index, doc: &values.Document{Name: shown}}
 	if errors.Is(err, fs.ErrNotExist) {
 		if root.file.doc.Name = misnamed(dir, name); root.file.doc.Name != "" {
-			root.fail("Argo CD does not find the file by this name", "rename it to "+filepath.Base(name))
+			root.fail("Argo CD does not find the file by this name", finding.Prose("rename it to "+filepath.Base(name)))
 		}
 		return root, false
 	}
@@ -102,7 +102,7 @@ func (f *Fleet) openDocument(dir, name string, index int) (root node, ok bool) {
 	return root, len(doc.Warnings) == 0
 }
 
-func (f *file) failAt(line, column int, path, message, next string) {
+func (f *file) failAt(line, column int, path, message string, next finding.Advice) {
 	f.broken = true
 	f.fleet.Findings = append(f.fleet.Findings, finding.Finding{
 		Rule: ruleInvalid, Severity: finding.Error, File: f.doc.Name, Line: max(line, 1), Column: column, Path: path,
@@ -144,7 +144,7 @@ func (n node) chart() node {
 }
 
 // refuse reports each of the keys that n has.
-func (n node) refuse(message, next string, keys ...string) {
+func (n node) refuse(message string, next finding.Advice, keys ...string) {
 	for _, key := range keys {
 		if n.has(key) {
 			n.child(key).fail(message, next)
@@ -160,7 +160,7 @@ func (n node) key(key string) node {
 	for other := range n.mapping("write it as a map, with the key " + key) {
 		typo := optional && n.child(key).value() == nil && isTypo(other, key)
 		if other != key && strings.EqualFold(strings.TrimSpace(other), key) || typo {
-			n.child(other).fail("Helm ignores this key: its spelling, case or indentation is wrong", "write "+key+", indented by spaces")
+			n.child(other).fail("Helm ignores this key: its spelling, case or indentation is wrong", finding.Prose("write "+key+", indented by spaces"))
 		}
 	}
 	return n.child(key)
@@ -169,7 +169,7 @@ func (n node) key(key string) node {
 func (n node) mapping(form string) map[string]any {
 	m, ok := n.value().(map[string]any)
 	if !ok && n.value() != nil {
-		n.fail("expected a map", form)
+		n.fail("expected a map", finding.Prose(form))
 	}
 	return m
 }
@@ -230,13 +230,13 @@ const nameForm = "lower-case letters, digits and -"
 func isName(name string) bool { return len(validation.IsDNS1123Label(name)) == 0 }
 
 // warn adds a warning that only Validate reports.
-func (n node) warn(message, next string) {
+func (n node) warn(message string, next finding.Advice) {
 	f := n.finding(finding.Finding{Rule: ruleInvalid, Severity: finding.Warning, Message: message, Next: next})
 	f.Line = max(f.Line, 1)
 	n.file.fleet.warnings = append(n.file.fleet.warnings, f)
 }
 
-func (n node) fail(message, next string) {
+func (n node) fail(message string, next finding.Advice) {
 	f := n.finding(finding.Finding{})
 	n.file.failAt(f.Line, f.Column, f.Path, message, next)
 }

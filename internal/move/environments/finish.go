@@ -71,7 +71,7 @@ func (p *Plan) finishCanary(e *Environment, pins []*block, u Upgrade) {
 
 // whyPinStays returns a reason and advice if the environment, without its pins, might not get the new default.
 func (f *Fleet) whyPinStays(e *Environment, to string) (reason finding.Finding, mustStay bool) {
-	because := func(severity finding.Severity, message, next string) (finding.Finding, bool) {
+	because := func(severity finding.Severity, message string, next finding.Advice) (finding.Finding, bool) {
 		return finding.Finding{Severity: severity, Message: message, Next: next}, true
 	}
 	placed := f.placementOf(e)
@@ -82,7 +82,7 @@ func (f *Fleet) whyPinStays(e *Environment, to string) (reason finding.Finding, 
 	case e.Tier == flight && e.request == nil:
 		return because(finding.Warning, "the environment's request was not found", "add the repo that has it with --tenants, and finish again")
 	case placed == onUnknownCluster:
-		return because(finding.Error, f.whyClusterUnknown(), "set clusterName in "+f.Defaults)
+		return because(finding.Error, f.whyClusterUnknown(), finding.Prose("set clusterName in "+f.Defaults))
 	case app != nil && app.own[Revision] != "":
 		return because(finding.Warning, "without it, the environment would get its app's pin, "+app.own[Revision],
 			"remove the app's pin, and finish again")
@@ -101,11 +101,11 @@ func isPinnedToOther(b *block, revision string) bool {
 
 // unpinCommand returns the end of a sentence of advice: a colon and the command that removes an app's pin. It returns ""
 // if the app's chart block sets more than the revision, because the command removes the whole block.
-func (f *Fleet) unpinCommand(app string) string {
+func (f *Fleet) unpinCommand(app string) finding.Advice {
 	if len(f.apps[app].own) > 1 {
 		return ""
 	}
-	return ": kubectl apl chart set " + app + " --unset"
+	return ": " + finding.Command("kubectl apl chart set", app, "--unset")
 }
 
 // checkCanary warns if a canary never ran. A canary is an environment that was pinned to try the new revision, u.To. It has

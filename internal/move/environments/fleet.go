@@ -169,7 +169,7 @@ func (f *Fleet) resolve(e *Environment) {
 		return
 	}
 	if f.identityValues && f.clusterOf(e) == "" {
-		e.identity.warn("identityValues needs the cluster's name", "set clusterName in "+f.Defaults)
+		e.identity.warn("identityValues needs the cluster's name", finding.Prose("set clusterName in "+f.Defaults))
 	}
 	asked := cmp.Or(e.request, e.identity)
 	requestIsDeployed := maps.Equal(asked.Chart, e.Chart)
@@ -212,8 +212,9 @@ func (f *Fleet) Existing() []*Environment {
 func (f *Fleet) find(id string) (*Environment, error) {
 	switch e := f.byID[id]; {
 	case e == nil:
-		next := cmp.Or(phrase.Suggest(id, slices.Sorted(maps.Keys(f.byID))), "; for each APP/ENV, run kubectl apl chart list")
-		return nil, fmt.Errorf("environment %q not found%s", id, next)
+		next := cmp.Or(finding.Prose(phrase.Suggest(id, slices.Sorted(maps.Keys(f.byID)))), "; for each APP/ENV, run "+
+			finding.Command("kubectl apl chart list"))
+		return nil, finding.Errorf("environment %q not found%s", id, next)
 	case e.editable() == nil:
 		return nil, fmt.Errorf("%s is a Flight environment, and its ApplicationEnvironment was not found in "+
 			"tenants/%s/xr-requests; add the repo that has it with --tenants", id, e.App)

@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 const (
@@ -82,7 +84,7 @@ func (f *Fleet) checkIdentity(app string, own node) {
 	for _, key := range []string{"appName", "appRepoUrl"} {
 		if own.child(key).text() == "" && (!has || other.child(key).text() == "") {
 			own.warn("platformIdentity."+key+" is missing, and the ground chart fails without it",
-				"set it in tenants/"+app+"/identity.yaml or in "+AppFile)
+				finding.Prose("set it in tenants/"+app+"/identity.yaml or in "+AppFile))
 			return
 		}
 	}

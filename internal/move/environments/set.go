@@ -49,7 +49,8 @@ func (f *Fleet) Set(target string, fields Reference, live Cluster) (*Plan, error
 			case editsRequest && !maps.Equal(e.wanted(want, false), want):
 				p.warn(e, e.declared.node, "cicd.yaml names another chart, so chart sync will undo this", "change it there too")
 			case bypassesFlightRequest && !maps.Equal(want, b.own):
-				p.warn(e, b.node, "a Flight environment changes only through its request", "run kubectl apl chart sync, with --prune to drop a pin")
+				p.warn(e, b.node, "a Flight environment changes only through its request", "run "+finding.Command("kubectl apl chart sync")+
+					", with --prune to drop a pin")
 			}
 		}
 		p.setBlock(target, b, want)
@@ -73,14 +74,14 @@ func (f *Fleet) Sync(prune bool, live Cluster) (*Plan, error) {
 				p.setBlock(e.ID(), e.request, want)
 			case len(e.declared.Overrides()) > 0:
 				p.warn(e, e.declared.node, "there is no request to carry this chart into",
-					"add an ApplicationEnvironment in tenants/"+e.App+"/xr-requests")
+					finding.Prose("add an ApplicationEnvironment in tenants/"+e.App+"/xr-requests"))
 			}
 		}
 		return nil
 	})
 }
 
-func (p *Plan) warn(e *Environment, at node, message, next string) {
+func (p *Plan) warn(e *Environment, at node, message string, next finding.Advice) {
 	f := finding.Finding{Rule: ruleRequest, Severity: finding.Warning, App: e.ID(), Message: message, Next: next}
 	p.Findings = append(p.Findings, at.finding(f))
 }

@@ -37,7 +37,7 @@ func (f *Fleet) Validate(ctx context.Context, r Renderer, settings *config.Confi
 	if name, tag, _ := splitImage(f.validator.text()); name != "" && tag != f.defaults.Chart[Revision] {
 		result.Findings = append(result.Findings, f.validator.finding(finding.Finding{Rule: ruleValidator, Severity: finding.Error,
 			Message: fmt.Sprintf("the validator has tag %q, but the default chart is at %s", tag, f.defaults.Chart[Revision]),
-			Next:    "write " + name + ":" + f.defaults.Chart[Revision]}))
+			Next:    finding.Prose("write " + name + ":" + f.defaults.Chart[Revision])}))
 	}
 	result.Findings = append(result.Findings, f.newProjectCheck(Cluster{}).all()...)
 	c := f.newChecker(r, settings, schemas)
@@ -98,7 +98,7 @@ func (c checker) environment(ctx context.Context, e *Environment, checked *[]fin
 	if err == nil && len(files) == 0 && e.gitopsRepo() != "" { // Argo CD silently ignores a wrong folder
 		found = append(found, finding.Finding{Rule: ruleRender, Severity: finding.Warning, App: e.ID(), File: e.identity.file.doc.Name,
 			Message: "the gitops repo has no value file for this environment, so the chart's defaults apply",
-			Next:    "add " + c.clusterOf(e) + "/" + e.Name + "/values.yaml there, or correct clusterName"})
+			Next:    finding.Prose("add " + c.clusterOf(e) + "/" + e.Name + "/values.yaml there, or correct clusterName")})
 	}
 	var layers []*values.Document
 	var texts []helmtemplate.ValuesFile
@@ -134,7 +134,7 @@ func (c checker) environment(ctx context.Context, e *Environment, checked *[]fin
 }
 
 // failure returns an error finding at the line that selects the chart.
-func failure(rule string, e *Environment, ref Resolved, err error, next string) finding.Finding {
+func failure(rule string, e *Environment, ref Resolved, err error, next finding.Advice) finding.Finding {
 	at := ref.place()
 	return finding.Finding{
 		Rule: rule, Severity: finding.Error, App: e.ID(), File: at.File, Line: at.Line, Message: err.Error(), Next: next,
@@ -160,7 +160,7 @@ func (c checker) load(ctx context.Context, e *Environment, ref Resolved) (loaded
 	case errors.Is(err, chart.ErrOffline):
 		next = "pass --fetch; --charts DIR serves only the default's revision"
 	}
-	return nil, []finding.Finding{failure(check.RuleChart, e, ref, err, next)}
+	return nil, []finding.Finding{failure(check.RuleChart, e, ref, err, finding.Prose(next))}
 }
 
 // checkChart checks values against the schema and the keys of one chart, and then renders it and dry-runs its objects.

@@ -47,7 +47,7 @@ func (p *planner) checkInline(o object, file string, tree map[string]any) []find
 	}
 	found := slices.DeleteFunc(check.Application(a), func(f finding.Finding) bool { return f.Rule != check.RuleInline })
 	for i := range found {
-		found[i].File, found[i].Next = file, "migrate it with its values: kubectl apl migrate "+finding.ShellQuote(o.name())
+		found[i].File, found[i].Next = file, "migrate it with its values: "+finding.Command("kubectl apl migrate", o.name())
 	}
 	return found
 }

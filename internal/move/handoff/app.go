@@ -62,20 +62,20 @@ func checkApp(ctx context.Context, p *Plan) error {
 		p.add(finding.Error, RuleNotPlatform, "not a platform app: "+reason, "ask its owner to hand it off")
 	case err != nil || "app/"+id.String() != p.Component:
 		p.add(finding.Error, RuleNotPlatform, fmt.Sprintf("Application %s does not deploy %s", a.Name(), p.Component),
-			"see kubectl apl status")
+			"see "+finding.Command("kubectl apl status"))
 	case a.Deleting():
 		p.add(finding.Error, RuleDeleting, "the Application is being deleted", "find out what is deleting it")
 	case !moved:
 		p.add(finding.Error, RuleNotMoved, "the app does not read its values from git yet",
-			"see the remaining steps: kubectl apl status "+id.String())
+			"see the remaining steps: "+finding.Command("kubectl apl status", id.String()))
 	}
 	if p.Refused() {
 		return nil
 	}
 	if a.AppliedSource() {
 		p.add(finding.Warning, RuleNoted, "the last-applied annotation still contains the old source and values",
-			fmt.Sprintf("remove it: kubectl annotate %s %s -n %s %s-",
-				applications, a.Name(), a.Namespace(), argocd.LastApplied))
+			finding.Advicef("remove it: %s",
+				finding.Command("kubectl annotate", applications, a.Name(), "-n", a.Namespace(), argocd.LastApplied+"-")))
 	}
 	return p.checkOperator(ctx)
 }

@@ -38,8 +38,6 @@ type Options struct {
 	Namespace, RootApp string
 	// TalosCluster selects the TalosCluster for the cni component, as "name" or "namespace/name".
 	TalosCluster string
-	// Flags holds the connection flags to append to the undo command, such as " --context x".
-	Flags string
 	// AcceptOperator lets the handoff proceed even if apl-operator will restore the old value.
 	AcceptOperator bool
 }
@@ -125,7 +123,7 @@ type Object struct {
 type Inverse struct {
 	// Command is a kubectl command that applies the patch. If the patch contains secrets or is too long to paste, Command
 	// is empty until the caller saves the patch to a file and calls Plan.Kept.
-	Command string `json:"command,omitempty"`
+	Command finding.Advice `json:"command,omitempty"`
 	// File is the location of the patch file, as passed to Plan.Kept.
 	File string `json:"file,omitempty"`
 	// Secret is true if the old value contains secrets.
@@ -134,7 +132,7 @@ type Inverse struct {
 	patch []byte
 }
 
-func (p *Plan) add(severity finding.Severity, rule, message, next string) {
+func (p *Plan) add(severity finding.Severity, rule, message string, next finding.Advice) {
 	p.Findings = append(p.Findings, finding.Finding{Rule: rule, Severity: severity, Path: p.Field, Message: message, Next: next})
 }
 

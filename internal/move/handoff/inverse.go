@@ -26,14 +26,14 @@ func (p *Plan) invert(patch []cluster.Operation) (i Inverse, err error) {
 		}
 	}
 	if !i.Secret && len(i.patch) < maxCommand {
-		i.Command = p.Object.patchCommand() + " -p '" + string(i.patch) + "'" + p.options.Flags
+		i.Command = p.Object.patchCommand().With("-p", string(i.patch))
 	}
 	return i, nil
 }
 
 // patchCommand returns the kubectl patch command for the object, without the patch argument.
-func (o Object) patchCommand() string {
-	return fmt.Sprintf("kubectl patch %s %s -n %s --type json", o.resource, o.Name, o.Namespace)
+func (o Object) patchCommand() finding.Advice {
+	return finding.Command("kubectl patch", o.resource, o.Name, "-n", o.Namespace, "--type", "json")
 }
 
 // Hidden returns the inverse patch if it cannot be shown as a command, and nil otherwise. The caller must save the
@@ -45,20 +45,15 @@ func (p *Plan) Hidden() []byte {
 	return append(slices.Clone(p.Inverse.patch), '\n')
 }
 
-// Kept records the file in which the caller saved the inverse patch, and sets Inverse.Command to use that file. The
-// quoted argument is the file's path, quoted for a shell. If nothing was saved, pass the folder that was meant for the
-// file and an empty quoted argument. No command is then set.
-func (p *Plan) Kept(file, quoted string) {
+// Kept records the file in which the caller saved the inverse patch, and sets Inverse.Command to use that file.
+func (p *Plan) Kept(file string) {
 	p.Inverse.File = file
-	if quoted == "" {
-		return
-	}
-	p.Inverse.Command = p.Object.patchCommand() + " --patch-file " + quoted + p.options.Flags
+	p.Inverse.Command = p.Object.patchCommand().With("--patch-file", file)
 }
 
 // encode returns the patch as JSON that is safe inside single quotes in a shell. kubectl patch parses a JSON list as
 // YAML, which allows neither raw control characters nor surrogate pairs. encode therefore escapes "'", "#" and U+007F
-// to U+FFFF as \uXXXX, and leaves higher code points as they are.
+// to U+FFFF as \uXX, and leaves higher code points as they are.
 func encode(patch []cluster.Operation) ([]byte, error) {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)

@@ -58,9 +58,10 @@ func (p *Plan) read(ctx context.Context) (err error) {
 	switch {
 	case errors.Is(err, cluster.ErrNotFound) && p.Object.Kind == argocd.Kind:
 		if name, ok := strings.CutPrefix(p.Component, "app/"); ok {
-			return fmt.Errorf("%w%s", err, cmp.Or(liveapps.Suggest(ctx, p.in, p.options.Namespace, name), "; kubectl apl status lists all apps"))
+			return finding.Errorf("%w%s", err, cmp.Or(finding.Prose(liveapps.Suggest(ctx, p.in, p.options.Namespace, name)), "; "+
+				finding.Command("kubectl apl status")+" lists all apps"))
 		}
-		return fmt.Errorf("%w; check --root-app, or run kubectl apl bootstrap", err)
+		return finding.Errorf("%w; check --root-app, or run %s", err, finding.Command("kubectl apl bootstrap"))
 	case errors.Is(err, cluster.ErrUnserved):
 		return fmt.Errorf("%w; check --context", err)
 	}

@@ -2,7 +2,6 @@ package handoff
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
@@ -48,15 +47,16 @@ func checkRootApp(ctx context.Context, p *Plan) error {
 	}
 	if root.Deleting() {
 		p.add(finding.Error, RuleDeleting, "the root app "+root.Name()+" is being deleted",
-			"recreate it once it is gone: kubectl apl bootstrap")
+			"recreate it once it is gone: "+finding.Command("kubectl apl bootstrap"))
 	}
 	if !root.Syncs(layout.ApplicationsDir) {
 		p.add(finding.Error, RuleNotRoot, "Application "+root.Name()+" does not sync the Application files",
-			"set --root-app, or run kubectl apl bootstrap")
+			"set --root-app, or run "+finding.Command("kubectl apl bootstrap"))
 	}
 	if !root.Compared() {
 		p.add(finding.Warning, RuleNotCompared, "cannot preview the sync: the root app has not been compared with git",
-			fmt.Sprintf("see its conditions: kubectl get %s %s -n %s -o yaml", applications, root.Name(), root.Namespace()))
+			finding.Advicef("see its conditions: %s",
+				finding.Command("kubectl get", applications, root.Name(), "-n", root.Namespace(), "-o", "yaml")))
 	}
 	if err := p.checkPrune(ctx, root); err != nil {
 		return err

@@ -66,7 +66,7 @@ func TestKubectlReadsInverse(t *testing.T) {
 		}
 		patch := plan.Hidden()
 		if patch == nil {
-			_, text, _ := strings.Cut(plan.Inverse.Command, " -p '")
+			_, text, _ := strings.Cut(plan.Inverse.Command.String(), " -p '")
 			patch = []byte(strings.TrimSuffix(text, "'"))
 		}
 		var got []map[string]any

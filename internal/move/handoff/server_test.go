@@ -215,7 +215,7 @@ func (w *world) paste(t *testing.T, plan *handoff.Plan) {
 	t.Helper()
 	patch := plan.Hidden()
 	if patch == nil {
-		_, text, ok := strings.Cut(plan.Inverse.Command, " -p '")
+		_, text, ok := strings.Cut(plan.Inverse.Command.String(), " -p '")
 		text, _, closed := strings.Cut(text, "'")
 		if !ok || !closed {
 			t.Fatalf("no patch in %s", plan.Inverse.Command)

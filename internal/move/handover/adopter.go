@@ -17,7 +17,8 @@ func (p *Plan) checkAdopters(ctx context.Context, a *App) error {
 	for _, name := range adopters(a.objectsIn(Waiting, Adopted)) {
 		live, err := p.in.Cluster.Application(ctx, p.in.Namespace, name)
 		if errors.Is(err, cluster.ErrNotFound) {
-			a.adoptBlockers = append(a.adoptBlockers, a.finding(finding.Error, RuleMissing, "push the files, then run kubectl apl bootstrap",
+			a.adoptBlockers = append(a.adoptBlockers, a.finding(finding.Error, RuleMissing, "push the files, then run "+
+				finding.Command("kubectl apl bootstrap"),
 				fmt.Sprintf("Application %s not found; it must sync %s", name, shortList(a.filesOf(name)))))
 			continue
 		}
@@ -51,10 +52,11 @@ func (a *App) filesOf(adopter string) (files []string) {
 
 func (p *Plan) checkAdopter(a *App, live *argocd.Application) {
 	name := live.Name()
-	see := fmt.Sprintf("see its conditions: kubectl get applications.argoproj.io %s -n %s -o yaml", name, p.in.Namespace)
+	see := finding.Advicef("see its conditions: %s",
+		finding.Command("kubectl get applications.argoproj.io", name, "-n", p.in.Namespace, "-o", "yaml"))
 	if live.Deleting() {
 		a.refuse(RuleAdopter, fmt.Sprintf("the adopting Application %s is being deleted", name),
-			"find out why, then recreate it: kubectl apl bootstrap")
+			"find out why, then recreate it: "+finding.Command("kubectl apl bootstrap"))
 		return
 	}
 	if problem := p.files.broken[name]; problem != "" {
@@ -62,7 +64,7 @@ func (p *Plan) checkAdopter(a *App, live *argocd.Application) {
 	}
 	if left := p.notSynced(live, a.filesOf(name)); len(left) > 0 {
 		a.refuse(RuleAdopter, fmt.Sprintf("Application %s does not sync %s of branch %s", name, shortList(left), p.files.upstream.Branch),
-			"check its path, branch, recurse, include and exclude, or run kubectl apl bootstrap")
+			"check its path, branch, recurse, include and exclude, or run "+finding.Command("kubectl apl bootstrap"))
 	}
 	listed := map[argocd.ObjectRef]argocd.Resource{}
 	for _, r := range live.Resources() {
@@ -117,6 +119,6 @@ func (p *Plan) notSynced(live *argocd.Application, files []string) (left []strin
 }
 
 // refreshCommand returns the kubectl command that makes Argo CD compare an Application with git.
-func refreshCommand(namespace, name string) string {
-	return fmt.Sprintf("kubectl annotate applications.argoproj.io %s -n %s argocd.argoproj.io/refresh=normal --overwrite", name, namespace)
+func refreshCommand(namespace, name string) finding.Advice {
+	return finding.Command("kubectl annotate applications.argoproj.io", name, "-n", namespace, "argocd.argoproj.io/refresh=normal", "--overwrite")
 }

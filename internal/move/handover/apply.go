@@ -146,11 +146,13 @@ func (p *Plan) notAdopted(a *App) error {
 // addNotAdopted adds an error for each waiting object, and for a running sync of the old Application.
 func (p *Plan) addNotAdopted(a *App) {
 	for _, o := range a.objectsIn(Waiting) {
-		a.add(finding.Error, RuleNotAdopted, fmt.Sprintf("see why it does not sync: kubectl get applications.argoproj.io %s -n %s -o yaml", o.Adopter, p.in.Namespace),
+		a.add(finding.Error, RuleNotAdopted, finding.Advicef("see why it does not sync: %s",
+			finding.Command("kubectl get applications.argoproj.io "+o.Adopter+" -n", p.in.Namespace, "-o", "yaml")),
 			"%s is not tracked by %s: %s", o, o.Adopter, o.Why)
 	}
 	if a.live.Syncing() {
-		a.add(finding.Error, RuleNotAdopted, fmt.Sprintf("wait for the sync or terminate it: kubectl get applications.argoproj.io %s -n %s -o yaml", a.Application, p.in.Namespace),
+		a.add(finding.Error, RuleNotAdopted, finding.Advicef("wait for the sync or terminate it: %s",
+			finding.Command("kubectl get applications.argoproj.io", a.Application, "-n", p.in.Namespace, "-o", "yaml")),
 			"a running sync of the Application can reclaim resources")
 	}
 }

@@ -119,7 +119,7 @@ type Plan struct {
 	// Findings apply to the whole plan. An error among them blocks it.
 	Findings []finding.Finding `json:"findings"`
 	// Next lists the remaining steps for the user.
-	Next []string `json:"next"`
+	Next []finding.Advice `json:"next"`
 	// DryRun is "client" or "server" after a dry run, and empty otherwise.
 	DryRun cluster.DryRun `json:"dryRun,omitempty"`
 

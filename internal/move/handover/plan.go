@@ -38,7 +38,7 @@ const (
 // of the plan. New returns an error if a requested app is not an -artifacts release, if HEAD lacks manifests of the
 // upstream branch, or if the cluster, the repo or its remote cannot be read.
 func New(ctx context.Context, in Input, options Options) (*Plan, error) {
-	p := &Plan{APIVersion: APIVersion, Kind: Kind, Apps: []App{}, Findings: []finding.Finding{}, Next: []string{}, in: in, options: options}
+	p := &Plan{APIVersion: APIVersion, Kind: Kind, Apps: []App{}, Findings: []finding.Finding{}, Next: []finding.Advice{}, in: in, options: options}
 	if err := p.selectApps(); err != nil {
 		return nil, err
 	}
@@ -197,23 +197,23 @@ func (p *Plan) scanTracked(ctx context.Context) error {
 }
 
 func (p *Plan) setNext() {
-	p.Next = []string{}
+	p.Next = []finding.Advice{}
 	if len(p.Apps) == 0 || p.Refused() {
 		return
 	}
-	p.Next = append(p.Next, "keep apl-operator paused until the platform version no longer creates these Applications, then resume it: "+argocd.ResumeOperator)
+	p.Next = append(p.Next, "keep apl-operator paused until the platform version no longer creates these Applications, then resume it: "+argocd.ResumeOperator())
 }
 
-func (a *App) add(severity finding.Severity, rule, next, format string, args ...any) {
+func (a *App) add(severity finding.Severity, rule string, next finding.Advice, format string, args ...any) {
 	a.Findings = append(a.Findings, a.finding(severity, rule, next, fmt.Sprintf(format, args...)))
 }
 
-func (a *App) finding(severity finding.Severity, rule, next, message string) finding.Finding {
+func (a *App) finding(severity finding.Severity, rule string, next finding.Advice, message string) finding.Finding {
 	return finding.Finding{Rule: rule, Severity: severity, App: a.App, Message: message, Next: next}
 }
 
 // refuse adds an error and marks the app as refused. The first error becomes the app's Reason.
-func (a *App) refuse(rule, message, next string) {
+func (a *App) refuse(rule, message string, next finding.Advice) {
 	a.add(finding.Error, rule, next, "%s", message)
 	if a.Action != Refused {
 		a.Action, a.Reason = Refused, message

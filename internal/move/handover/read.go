@@ -70,16 +70,16 @@ func (p *Plan) checkOld(a *App) {
 	switch {
 	case live.Deleting():
 		a.refuse(RuleDeleting, "the Application is being deleted with its resources",
-			"to keep them, remove these finalizers now: "+strings.Join(live.CascadeFinalizers(), ", "))
+			finding.Prose("to keep them, remove these finalizers now: "+strings.Join(live.CascadeFinalizers(), ", ")))
 	case owned:
 		a.refuse(RuleOwned, fmt.Sprintf("ApplicationSet %s would recreate the Application", set),
 			"change the template of the ApplicationSet")
 	case moved:
 		a.refuse(RuleOwned, "the release has moved to git as an app, and the root app would recreate its Application",
-			"take it back first: "+artifactapps.TakeBack)
+			"take it back first: "+artifactapps.TakeBack())
 	case owner != "" && owner != a.Application:
 		a.refuse(RuleOwned, fmt.Sprintf("Application %s syncs the Application and would recreate it", owner),
-			"remove it from "+owner)
+			finding.Prose("remove it from "+owner))
 	}
 	if !live.Compared() {
 		a.add(finding.Warning, RuleStatus, "check that -o wide lists all of its resources",
@@ -171,7 +171,7 @@ func (a *App) objectsIn(states ...State) (list []*Object) {
 
 // checkObjects adds findings for objects that have no file, no longer exist, or whose file is not pushed.
 func (p *Plan) checkObjects(a *App) {
-	const write = "run kubectl apl artifacts, push, and retry"
+	write := "run " + finding.Command("kubectl apl artifacts") + ", push, and retry"
 	var unfiled []*Object
 	filed := len(a.objectsIn(Adopted)) + len(a.objectsIn(Waiting))
 	for _, o := range a.objectsIn(Kept) {
@@ -198,7 +198,7 @@ func (p *Plan) checkObjects(a *App) {
 		}
 	}
 	if slices.Sort(unpushed); len(unpushed) > 0 {
-		a.adoptBlockers = append(a.adoptBlockers, a.finding(finding.Error, RuleUnpushed, "run git push and retry",
+		a.adoptBlockers = append(a.adoptBlockers, a.finding(finding.Error, RuleUnpushed, "run "+finding.Command("git push")+" and retry",
 			fmt.Sprintf("not pushed to %s: %s", p.files.upstream, shortList(unpushed))))
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/move/backup"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -37,14 +38,15 @@ func (p *Plan) Superseded() []backup.Entry {
 	return entries
 }
 
-func (p *Plan) undoSteps() []string {
+func (p *Plan) undoSteps() []finding.Advice {
 	for i := range p.Apps {
 		if p.Apps[i].Action == Migrate {
-			return []string{
+			return []finding.Advice{
 				"before the push: drop the commit",
-				"after it: kubectl apl rollback --push (git revert alone does not restore the Applications)",
+				"after it: " + finding.Command("kubectl apl rollback --push") + " (" + finding.Command("git revert") +
+					" alone does not restore the Applications)",
 			}
 		}
 	}
-	return []string{}
+	return []finding.Advice{}
 }

@@ -37,7 +37,7 @@ func (p *planner) planApp(ctx context.Context, a *argocd.Application) (*decision
 	if reason := p.skipReason(a, id, idErr); reason != "" {
 		d.Action, d.Reason = Skipped, reason
 		if p.named[a] {
-			d.block("not-movable", "cannot be migrated: "+reason, p.notMovableNext(id))
+			d.block("not-movable", "cannot be migrated: "+reason, finding.Prose(p.notMovableNext(id)))
 		}
 		return d, nil
 	}
@@ -74,7 +74,7 @@ type decision struct {
 }
 
 // block adds an error and marks the app as blocked. The first error becomes the app's Reason.
-func (d *decision) block(rule, message, next string) {
+func (d *decision) block(rule, message string, next finding.Advice) {
 	d.add(finding.Finding{Rule: rule, Severity: finding.Error, Message: message, Next: next})
 }
 
@@ -113,7 +113,7 @@ func (d *decision) run(ctx context.Context) error {
 	}
 	if file, found := d.renamed[d.id.Name()]; found {
 		d.block("application-file", "the Application is already defined in "+file,
-			"rename that file to "+layout.ApplicationFile(d.id)+", or remove it")
+			finding.Prose("rename that file to "+layout.ApplicationFile(d.id)+", or remove it"))
 	}
 	if d.source.Syncing() {
 		d.add(finding.Finding{Rule: "app-syncing", Severity: finding.Warning, Message: "the app is in the middle of a sync",
@@ -152,7 +152,7 @@ func (d *decision) checkPreconditions() {
 		if d.remote[d.id] {
 			next = "a values repo serves one cluster: remove the label " + argocd.OwnerLabel + " from Applications for other clusters"
 		}
-		d.block("identity-twice", fmt.Sprintf("%d Applications deploy %s: %s", len(all), d.id, strings.Join(all, ", ")), next)
+		d.block("identity-twice", fmt.Sprintf("%d Applications deploy %s: %s", len(all), d.id, strings.Join(all, ", ")), finding.Prose(next))
 	}
 	if other, clash := d.clashes[d.id]; clash {
 		d.block("app-name-twice", fmt.Sprintf("%s and %s have the same app name %s", d.id, other, d.id.Name()),
@@ -232,7 +232,9 @@ func (d *decision) readManaged() {
 	d.managed = doc
 }
 
-func (d *decision) unreadable(err error, next string) { d.blockAt(valuesinput.Unreadable(err, next)) }
+func (d *decision) unreadable(err error, next finding.Advice) {
+	d.blockAt(valuesinput.Unreadable(err, next))
+}
 
 // blockAt adds a finding. If its message becomes the app's Reason, the Reason starts with the file and position.
 func (d *decision) blockAt(f finding.Finding) {

@@ -152,7 +152,7 @@ func (d *decision) planFiles(managed, custom, application []byte, customValues m
 		}
 		if _, _, intact := valuefile.ReadManaged(existing); path == layout.ManagedFile(d.id) && existing != nil && !intact {
 			d.add(finding.Finding{Rule: "managed-edited", Severity: finding.Warning, File: path,
-				Message: "manual edits are overwritten", Next: "put overrides in " + layout.CustomFile(d.id)})
+				Message: "manual edits are overwritten", Next: finding.Prose("put overrides in " + layout.CustomFile(d.id))})
 		}
 		if path == layout.CustomFile(d.id) && state == Update && existing != nil {
 			equivalent, err := d.committedIsEquivalent(path, customValues)

@@ -67,7 +67,7 @@ type Plan struct {
 	Pushed *Pushed `json:"pushed,omitempty"`
 
 	// Back lists the steps that undo the migration. It is empty if no app is migrated.
-	Back []string `json:"back"`
+	Back []finding.Advice `json:"back"`
 	// Backup is the path of the backup of the live Applications. It is empty if no backup was written.
 	Backup string `json:"backup,omitempty"`
 

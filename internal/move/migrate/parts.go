@@ -132,7 +132,7 @@ func (p *planner) checkArtifactOwners(plan *Plan) {
 		return
 	}
 	slices.Sort(owners)
-	const hold = "pause apl-operator and run kubectl apl migrate --artifacts --hold"
+	hold := "pause apl-operator and run " + finding.Command("kubectl apl migrate --artifacts --hold")
 	f := finding.Finding{Rule: "artifacts-two-owners", Severity: finding.Warning,
 		Message: "auto-sync of " + phrase.List(owners, 3) + " can delete and recreate their resources after the push",
 		Next:    "before the push: " + hold}

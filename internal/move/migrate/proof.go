@@ -157,7 +157,7 @@ func (p *planner) warnOfHelm(plan *Plan, decisions []*decision) {
 	plan.Findings = append(plan.Findings, finding.Finding{Rule: ruleHelmNulls, Severity: finding.Warning,
 		Message: fmt.Sprintf("Argo CD %s uses Helm %s, but this proof used %s. Helm %s %s. This can affect %s",
 			p.in.ArgoCD, bundled, p.helm.Version(), bundled, difference, phrase.List(apps, 10)),
-		Next: next})
+		Next: finding.Prose(next)})
 }
 
 // hasNull reports whether the app's live, managed or custom values contain a null.
@@ -275,7 +275,7 @@ func (d *decision) checkProof() {
 		if d.options.Exact && !d.allPinned() {
 			next = "--exact cannot undo the introduced keys; accept them with --accept-introduced=" + d.id.String()
 		}
-		d.block(ruleProofDiffers, "the app would change: "+d.Proof.Reason, next)
+		d.block(ruleProofDiffers, "the app would change: "+d.Proof.Reason, finding.Prose(next))
 	case d.Proof.Result == Differs:
 		d.add(finding.Finding{Rule: ruleProofDiffers, Severity: finding.Warning,
 			Message: cause + " change the app: " + d.Proof.Reason})

@@ -144,9 +144,9 @@ func (d *decision) warnOfGitHost() {
 	if !slices.Contains(d.gitHost, d.id) {
 		return
 	}
-	next := "leave it out, so that it stays inline"
+	next := finding.Prose("leave it out, so that it stays inline")
 	if d.hasMoved(d.source, d.id) {
-		next = "take it back: kubectl apl rollback " + d.id.String() + " --push"
+		next = "take it back: " + finding.Command("kubectl apl rollback", d.id.String(), "--push")
 	}
 	d.add(finding.Finding{Rule: inventory.RuleGitHost, Severity: finding.Warning, Next: next,
 		Message: "the app serves the values repo: once moved, Argo CD cannot restore it while git is down"})
@@ -164,7 +164,7 @@ func (p *planner) withoutApplication() []finding.Finding {
 			out = append(out, finding.Finding{
 				Rule: "release-without-application", Severity: finding.Warning, App: r.ID.String(),
 				Message: "the release is installed but has no Application",
-				Next:    "check that the input is complete: kubectl get applications.argoproj.io -A -o yaml",
+				Next:    "check that the input is complete: " + finding.Command("kubectl get applications.argoproj.io -A -o yaml"),
 			})
 		}
 	}

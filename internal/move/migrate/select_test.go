@@ -164,7 +164,7 @@ func TestOtherCluster(t *testing.T) {
 	w.applications = append(w.applications, there)
 	for _, a := range w.plan(t, migrate.Options{}).Apps {
 		i := slices.IndexFunc(a.Findings, func(f finding.Finding) bool { return f.Rule == "identity-twice" })
-		if i < 0 || strings.Contains(a.Findings[i].Next, "keep only one") || !strings.Contains(a.Findings[i].Next, "other clusters") {
+		if i < 0 || strings.Contains(a.Findings[i].Next.String(), "keep only one") || !strings.Contains(a.Findings[i].Next.String(), "other clusters") {
 			t.Errorf("%s: %+v", a.Application, a.Findings)
 		}
 	}

@@ -42,7 +42,7 @@ func (d *decision) split(ctx context.Context, raw []values.Leaf) {
 		if d.mayPin(ctx) {
 			next += ", or keep the live values with --exact"
 		}
-		d.block("introduced-keys", "managed values add "+finding.Count(len(d.diff.Introduced), "key"), next)
+		d.block("introduced-keys", "managed values add "+finding.Count(len(d.diff.Introduced), "key"), finding.Prose(next))
 	}
 }
 
@@ -141,7 +141,7 @@ func (d *decision) pin(ctx context.Context) {
 	}
 	if len(inexpressible) > 0 {
 		d.block("introduced-inexpressible", fmt.Sprintf("no override can undo %s added by managed values: %s",
-			finding.Count(len(inexpressible), "key"), d.join(inexpressible)), "accept with --accept-introduced="+d.id.String()+" instead of --exact")
+			finding.Count(len(inexpressible), "key"), d.join(inexpressible)), finding.Prose("accept with --accept-introduced="+d.id.String()+" instead of --exact"))
 		return
 	}
 	after := d.effective(c, values.Merge(d.managed.Values, d.diff.Custom()), "the managed and custom values")
@@ -150,7 +150,7 @@ func (d *decision) pin(ctx context.Context) {
 	}
 	if differs := values.Differences(before, after, maxEffects); len(differs) > 0 {
 		d.block("introduced-inexpressible", "--exact cannot preserve the values at "+d.join(differs),
-			"accept with --accept-introduced="+d.id.String()+" instead of --exact")
+			finding.Prose("accept with --accept-introduced="+d.id.String()+" instead of --exact"))
 	}
 }
 

@@ -62,7 +62,7 @@ func (d *decision) warnOfFormerRepo(wanted argocd.Form) {
 	former := argocd.ValuesRepo{URL: form.ValuesRepoURL, Revision: form.ValuesRevision}
 	d.add(finding.Finding{Rule: "values-repo-other", Severity: finding.Warning,
 		Message: "the Application still reads its values from " + former.String(),
-		Next:    "kubectl apl reconcile --push, unless apl-controller runs"})
+		Next:    finding.Command("kubectl apl reconcile --push") + ", unless apl-controller runs"})
 }
 
 // rootApp describes the Application that will sync the Application files after the push.

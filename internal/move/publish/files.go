@@ -124,7 +124,7 @@ func (p *planner) compare(i *artifact.Item, at layout.Object) error {
 	if i.Owner != p.owners[i.From] {
 		p.unlabelled[i.From]++
 	}
-	refuse := func(rule, message, next string) error {
+	refuse := func(rule, message string, next finding.Advice) error {
 		r.addFinding(finding.Error, rule, path, i.Object.Place(), message, next)
 		r.add(i, Refused, path, message)
 		return nil
@@ -168,7 +168,7 @@ func (p *planner) compare(i *artifact.Item, at layout.Object) error {
 		if file.holdsOwnObject(at) && file.owner != "" {
 			next = fmt.Sprintf("include release %s in this run so that its resource can move", file.owner)
 		}
-		return refuse(ruleOtherObject, "the file contains another resource, "+file.object.Place(), next)
+		return refuse(ruleOtherObject, "the file contains another resource, "+file.object.Place(), finding.Prose(next))
 	}
 	p.plan.changes = append(p.plan.changes, gitrepo.Change{Path: path, Data: i.Object.Text})
 	return nil

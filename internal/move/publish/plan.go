@@ -192,7 +192,7 @@ func (s *Summary) count(r *Release) {
 	}
 }
 
-func (r *Release) addFinding(severity finding.Severity, rule, path, object, message, next string) {
+func (r *Release) addFinding(severity finding.Severity, rule, path, object, message string, next finding.Advice) {
 	r.Findings = append(r.Findings, finding.Finding{Rule: rule, Severity: severity, App: r.App, File: path, Path: object, Message: message, Next: next})
 }
 

@@ -7,6 +7,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/release"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -32,7 +33,7 @@ func Select(registry *release.Registry, names []string) (selected []release.Rele
 		case !ok:
 			return nil, nil, fmt.Errorf("release %s is not in the registry%s", id, inventory.NameHint(id.String(), known))
 		case !r.Artifacts():
-			return nil, nil, fmt.Errorf("release %s is not an -artifacts release; use kubectl apl migrate %[1]s", id)
+			return nil, nil, finding.Errorf("release %s is not an -artifacts release; use %s", id, finding.Command("kubectl apl migrate", id.String()))
 		case app.IsTeam(id.Namespace):
 			return nil, nil, fmt.Errorf("release %s belongs to a team and is not supported", id)
 		}

@@ -75,7 +75,7 @@ func (s *Source) read(files fs.FS, name string) error {
 // release without objects, helm template still writes an empty document.
 func Nothing(s *artifact.Stream) bool { return len(s.Objects)+len(s.Problems)+s.Empty == 0 }
 
-func (s *Source) fail(rule, message, next string) {
+func (s *Source) fail(rule, message string, next finding.Advice) {
 	s.Findings = append(s.Findings, finding.Finding{Rule: rule, Severity: finding.Error, App: s.Release.String(), File: s.Name, Message: message, Next: next})
 }
 

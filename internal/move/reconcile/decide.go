@@ -127,7 +127,8 @@ func (d *decision) planAdd(ctx context.Context) error {
 		d.Action, d.Reason = Skipped, "not in git: new, or not migrated yet"
 		d.add(finding.Finding{Rule: ruleNew, Severity: finding.Warning,
 			Message: "the app is enabled but has no files: it is new, or not migrated yet",
-			Next:    "run kubectl apl migrate " + d.id.String() + " to keep its values; if it is new, pass --accept-new=" + d.id.String()})
+			Next: "run " + finding.Command("kubectl apl migrate", d.id.String()) +
+				" to keep its values; if it is new, pass --accept-new=" + finding.Prose(d.id.String())})
 		return nil
 	}
 	d.Action, d.Reason = Add, "enabled"
@@ -141,7 +142,8 @@ func (d *decision) planAdd(ctx context.Context) error {
 		return nil
 	}
 	if form.ValuesRepoURL == "" || argocd.RedactURL(form.ValuesRepoURL) != form.ValuesRepoURL {
-		d.block(ruleCharts, "cannot determine a values repo URL without credentials", "run kubectl apl migrate "+d.id.String()+" --values-repo-url URL")
+		d.block(ruleCharts, "cannot determine a values repo URL without credentials", "run "+
+			finding.Command("kubectl apl migrate", d.id.String(), "--values-repo-url", "URL"))
 		return nil
 	}
 	object, _, err := inline.Build(form)
@@ -188,7 +190,7 @@ func (d *decision) template() (*argocd.Application, argocd.Form) {
 func (d *decision) skipNotMigrated() {
 	d.Action, d.Reason = Skipped, "live, but not migrated yet"
 	d.add(finding.Finding{Rule: ruleNew, Severity: finding.Warning, Message: "the app is live, but not migrated yet",
-		Next: "kubectl apl migrate " + d.id.String()})
+		Next: finding.Command("kubectl apl migrate", d.id.String())})
 }
 
 // chartsPrefix is the prefix of local chart paths in the registry, which are relative to the helmfile.
@@ -223,7 +225,7 @@ func (d *decision) blockInvalidFile() error {
 	if d.file.unreadable != nil {
 		return d.file.unreadable
 	}
-	d.block(ruleOtherFile, "cannot read the Application file", "fix "+d.file.path)
+	d.block(ruleOtherFile, "cannot read the Application file", finding.Prose("fix "+d.file.path))
 	return nil
 }
 
@@ -232,7 +234,7 @@ func (d *decision) blockInvalidFile() error {
 func (d *decision) planChart() error {
 	source, err := d.file.application.ChartSource()
 	if err != nil {
-		d.block(ruleOtherFile, err.Error(), "fix "+d.file.path)
+		d.block(ruleOtherFile, err.Error(), finding.Prose("fix "+d.file.path))
 		return nil
 	}
 	ownChart := source.Path == "" || source.RepoURL != d.charts || !strings.HasPrefix(d.release.Chart, chartsPrefix)
@@ -241,7 +243,7 @@ func (d *decision) planChart() error {
 	}
 	text, rewritten, err := d.updated(d.file.text)
 	if err != nil {
-		d.block(ruleOtherFile, err.Error(), "fix "+d.file.path)
+		d.block(ruleOtherFile, err.Error(), finding.Prose("fix "+d.file.path))
 		return nil
 	}
 	if !argocd.SameRevision(source.TargetRevision, d.version) {
@@ -301,13 +303,13 @@ func (d *decision) planRemove() error {
 	}
 	if !d.file.application.Protected() {
 		d.block(ruleRemoved, "the app is disabled and unprotected: removing its file would delete its resources",
-			fmt.Sprintf("set the annotation %s: %s in %s, sync, and retry",
+			finding.Advicef("set the annotation %s: %s in %s, sync, and retry",
 				argocd.SyncOptionsAnnotation, d.file.application.Protection(), d.file.path))
 		return nil
 	}
 	if hasMoreDocuments(d.file.text) {
 		d.block(ruleOtherFile, "the app is disabled, but its Application file has other resources",
-			"move the rest of "+d.file.path+" to separate files")
+			finding.Prose("move the rest of "+d.file.path+" to separate files"))
 		return nil
 	}
 	if d.in.Gate != nil {
@@ -319,7 +321,7 @@ func (d *decision) planRemove() error {
 	d.Files = append(d.Files, File{Path: layout.ApplicationFile(d.id), Change: DeleteFile})
 	d.add(finding.Finding{Rule: ruleRemoved, Severity: finding.Info, File: layout.ApplicationFile(d.id),
 		Message: "a running apl-operator deletes a disabled app with its data; its value files stay in git",
-		Next:    "if the Application is still there once the commit is synced: kubectl apl remove " + d.id.String()})
+		Next:    "if the Application is still there once the commit is synced: " + finding.Command("kubectl apl remove", d.id.String())})
 	return nil
 }
 
@@ -336,7 +338,7 @@ func (d *decision) write(path string, existing, data []byte, reason string) {
 	}
 }
 
-func (d *decision) block(rule, message, next string) {
+func (d *decision) block(rule, message string, next finding.Advice) {
 	d.add(finding.Finding{Rule: rule, Severity: finding.Error, Message: message, Next: next})
 }
 

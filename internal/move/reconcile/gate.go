@@ -35,10 +35,10 @@ func (d *decision) checkGate(on bool) bool {
 
 // gateNext returns the next step for a finding of checkGate. apps.yaml is generated from other files, and goes out of
 // date if users keep editing those.
-func gateNext(why string) string {
-	next := "regenerate the registry with helmfile, or fix the setting"
+func gateNext(why string) finding.Advice {
+	next := finding.Prose("regenerate the registry with helmfile, or fix the setting")
 	if strings.Contains(why, layout.AppsFile) {
-		next += "; after changes in " + layout.AppsDir + ", run kubectl apl settings migrate"
+		next += "; after changes in " + layout.AppsDir + ", run " + finding.Command("kubectl apl settings migrate")
 	}
 	return next
 }

@@ -146,9 +146,9 @@ func (d *decision) skipOtherRepository(written applied.Release) bool {
 	if err != nil || argocd.SameRepo(inGit.RepoURL, written.Source.RepoURL) && inGit.Chart == written.Source.Chart {
 		return false // planUpdate reports any error
 	}
-	next := "if the platform has moved its charts, set repoURL in this file; for a chart of your own, use --helmfile DIR"
+	next := finding.Prose("if the platform has moved its charts, set repoURL in this file; for a chart of your own, use --helmfile DIR")
 	if d.file == nil && !moved.HasSources() {
-		next = "if that repository is right, run kubectl apl migrate " + d.id.String()
+		next = "if that repository is right, run " + finding.Command("kubectl apl migrate", d.id.String())
 	}
 	d.Action, d.Reason = Skipped, "spec.source names another chart repository"
 	d.add(finding.Finding{Rule: "chart-repo-differs", Severity: finding.Warning, File: layout.ApplicationFile(d.id),

@@ -52,6 +52,7 @@ func (d *decision) reportHidden() {
 		path := overridestate.ShownKey(d.detector, h.Path).String()
 		line, column := d.custom.Position(h.Path)
 		d.add(finding.Finding{Rule: overridestate.RuleStale, Severity: finding.Warning, File: d.custom.Name, Line: line, Column: column, Path: path,
-			Message: h.message, Next: "to let it take effect: kubectl apl values " + d.id.String() + " --unset " + finding.ShellQuote(path) + " --write"})
+			Message: h.message, Next: "to let it take effect: " +
+				finding.Command("kubectl apl values", d.id.String(), "--unset", path, "--write")})
 	}
 }

@@ -99,7 +99,7 @@ func (d *decision) deletedApplication(ctx context.Context) map[string]any {
 func (d *decision) noteAwaited() {
 	f := finding.Finding{Rule: ruleAwaited, Severity: finding.Warning, File: layout.ApplicationFile(d.id),
 		Message: "Argo CD does not sync the app until git has the values that apl-operator is about to compute",
-		Next:    "after its round, run kubectl apl reconcile --push again"}
+		Next:    "after its round, run " + finding.Command("kubectl apl reconcile --push") + " again"}
 	if d.unattended() {
 		f.Severity = finding.Info
 		f.Next = ""

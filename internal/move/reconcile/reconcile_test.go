@@ -585,7 +585,7 @@ func TestGateNext(t *testing.T) {
 		told := false
 		for _, a := range w.mustPlan(t).Apps {
 			for _, f := range a.Findings {
-				told = told || strings.Contains(f.Next, "kubectl apl settings migrate")
+				told = told || strings.Contains(f.Next.String(), "kubectl apl settings migrate")
 			}
 		}
 		if told != wanted {

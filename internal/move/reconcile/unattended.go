@@ -30,5 +30,6 @@ func (d *decision) skipDeletedFile() {
 	d.hidden = nil
 	d.add(finding.Finding{Rule: ruleNew, Severity: finding.Warning, File: layout.ApplicationFile(d.id),
 		Message: "not updated: the app reads its values from git, but its Application file was deleted",
-		Next:    "restore the file with kubectl apl reconcile --push, or complete kubectl apl rollback " + d.id.String() + " --push"})
+		Next: "restore the file with " + finding.Command("kubectl apl reconcile --push") + ", or complete " +
+			finding.Command("kubectl apl rollback", d.id.String(), "--push")})
 }

@@ -123,7 +123,7 @@ const maxLost = 10
 // warnOfEdits warns that a managed file was edited by hand, and lists the keys that are overwritten.
 func (d *decision) warnOfEdits(path string, body []byte, doc *values.Document) {
 	f := finding.Finding{Rule: "managed-edited", Severity: finding.Warning, File: path,
-		Message: "manual edits are overwritten", Next: "put overrides in " + layout.CustomFile(d.id)}
+		Message: "manual edits are overwritten", Next: finding.Prose("put overrides in " + layout.CustomFile(d.id))}
 	if was, err := values.Parse(path, body); err == nil {
 		lost := values.Differences(was.Values, doc.Values, maxLost+1)
 		var names []string
@@ -170,7 +170,7 @@ func (d *decision) keepRawValues(old []byte, updated *values.Document) error {
 		if rawvalues.Has(before, leaf) && !rawvalues.Has(after, leaf) {
 			d.add(finding.Finding{Rule: rawvalues.Rule, Severity: finding.Error, Path: d.detector.MaskPath(leaf.Path).String(),
 				Message: "the update would drop this _rawValues override from the managed file",
-				Next:    "copy it to " + path + ", or remove it from " + layout.AppsDir})
+				Next:    finding.Prose("copy it to " + path + ", or remove it from " + layout.AppsDir)})
 		}
 	}
 	return nil

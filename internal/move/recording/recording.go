@@ -22,6 +22,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/backup"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
@@ -166,14 +167,15 @@ func readWith(name string, read Files) (*Cluster, error) {
 	encoded, errFacts := read(factsFile)
 	text, errText := read(ApplicationsFile)
 	if errors.Is(errFacts, fs.ErrNotExist) {
-		return nil, fmt.Errorf("%s %w: it lacks %s; if .gitignore has kept that out of git, run git add -f %[1]s, or else kubectl apl record", name, ErrMissing, factsFile)
+		return nil, finding.Errorf("%s %w: it lacks %s; if .gitignore has kept that out of git, run git add -f %s, or else %s",
+			name, ErrMissing, factsFile, name, finding.Command("kubectl apl record"))
 	}
 	if err := errors.Join(errFacts, errText); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("read the recording: %w", err)
 	}
 	c := Cluster{name: name, files: read, applications: text}
 	if json.Unmarshal(encoded, &c) != nil || errText != nil || c.Digest != digest(text) {
-		return nil, fmt.Errorf("the recording %s is incomplete or was edited; run kubectl apl record again", name)
+		return nil, finding.Errorf("the recording %s is incomplete or was edited; run %s again", name, finding.Command("kubectl apl record"))
 	}
 	return &c, nil
 }

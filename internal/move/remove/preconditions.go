@@ -85,10 +85,10 @@ func (p *Plan) checkGit(ctx context.Context, severity finding.Severity) error {
 	}
 	if !known && p.live != nil {
 		p.add(finding.Warning, RuleUnseen, "cannot check the remote for the Application file: no fetched upstream",
-			"run git fetch and retry")
+			"run "+finding.Command("git fetch")+" and retry")
 	}
 	var places []string
-	next := "remove it (git rm), commit and push"
+	next := "remove it (" + finding.Command("git rm") + "), commit and push"
 	if work {
 		places = append(places, "the work tree")
 	}
@@ -142,7 +142,7 @@ func (p *Plan) checkParents(ctx context.Context, severity finding.Severity) erro
 		case child.Listed && !child.Gone:
 			p.add(severity, RuleRootApp, "Application "+name+" still sees it in git and would recreate it",
 				"push the file's removal, then wait or refresh: "+
-					fmt.Sprintf("kubectl annotate applications.argoproj.io %s -n %s argocd.argoproj.io/refresh=normal", name, p.in.Namespace))
+					finding.Command("kubectl annotate applications.argoproj.io", name, "-n", p.in.Namespace, "argocd.argoproj.io/refresh=normal"))
 		case parent.Syncing():
 			p.add(severity, RuleRootApp, "Application "+name+" is syncing and may recreate it", "wait for the sync to finish")
 		}
@@ -197,7 +197,7 @@ func (p *Plan) checkDataLoss() {
 	}
 	if len(p.Resources) == 0 {
 		p.add(finding.Warning, RuleUnseen, "resources unknown: the Application has not been compared with git",
-			"see kubectl get all -n "+p.live.DestinationNamespace())
+			"see "+finding.Command("kubectl get all -n", p.live.DestinationNamespace()))
 	}
 }
 

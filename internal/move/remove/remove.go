@@ -160,7 +160,7 @@ func (p *Plan) Refused() bool { return preflight.Stops(p.Findings) }
 // Writes reports whether Carry would change the cluster.
 func (p *Plan) Writes() bool { return p.Action == Remove || p.Action == Orphan }
 
-func (p *Plan) add(severity finding.Severity, rule, message, next string) {
+func (p *Plan) add(severity finding.Severity, rule, message string, next finding.Advice) {
 	p.Findings = append(p.Findings, finding.Finding{Rule: rule, Severity: severity, App: p.App, Message: message, Next: next})
 }
 

@@ -132,15 +132,15 @@ func (p *Plan) setNext() {
 	const byPush = "and wait until the root app has read it: run the same command with --push"
 	switch {
 	case p.in.Repo == nil:
-		p.Next = []string{"remove the apps' files from git and push, or the root app will reapply them",
-			"refresh " + p.RootApp + ", and wait until its status.sync.revisions has that commit: kubectl annotate " +
-				cluster.KubectlArguments(p.in.Namespace, p.RootApp) + " argocd.argoproj.io/refresh=normal --overwrite"}
+		p.Next = []finding.Advice{"remove the apps' files from git and push, or the root app will reapply them",
+			finding.Prose("refresh "+p.RootApp+", and wait until its status.sync.revisions has that commit: ") +
+				finding.Command("kubectl annotate "+cluster.KubectlArguments(p.in.Namespace, p.RootApp)+" argocd.argoproj.io/refresh=normal --overwrite")}
 	case p.Commit != "":
-		p.Next = []string{"push the commit, " + byPush}
+		p.Next = []finding.Advice{"push the commit, " + byPush}
 	case p.options.WorkTree && len(p.changes) > 0:
-		p.Next = []string{"commit the file removal, push it, " + byPush + " instead of --no-commit"}
+		p.Next = []finding.Advice{"commit the file removal, push it, " + byPush + " instead of --no-commit"}
 	default:
 		return
 	}
-	p.Next = append(p.Next, "only then restore auto-sync on "+p.RootApp+" and resume apl-operator, if you turned them off: "+argocd.ResumeOperator)
+	p.Next = append(p.Next, finding.Prose("only then restore auto-sync on "+p.RootApp+" and resume apl-operator, if you turned them off: ")+argocd.ResumeOperator())
 }

@@ -44,9 +44,9 @@ func (p *Plan) checkChart(a *App, running *argocd.Application) bool {
 	default:
 		newer = true
 	}
-	next := "wait until apl-operator has written the running revision"
+	next := finding.Prose("wait until apl-operator has written the running revision")
 	if !p.withoutBackup() {
-		next = "keep the running chart with kubectl apl rollback --push, without -f"
+		next = "keep the running chart with " + finding.Command("kubectl apl rollback --push") + ", without -f"
 	}
 	if newer || liveapps.Named(a.id, p.options.Downgrade...) {
 		a.add(finding.Finding{Rule: ruleChart, Severity: finding.Warning, Message: message})
@@ -68,19 +68,19 @@ func parseVersion(revision string) *semver.Version {
 
 // checkValues reports the keys whose values the rollback changes. It never quotes a value, which could be a secret.
 func (p *Plan) checkValues(ctx context.Context, a *App) error {
-	warn := func(message, next string) {
+	warn := func(message string, next finding.Advice) {
 		a.add(finding.Finding{Rule: ruleValues, Severity: finding.Warning, Message: message, Next: next})
 	}
 	changed, err := p.changedKeys(ctx, a)
 	if err != nil {
-		warn("cannot tell which values change: "+err.Error(), "check git log of the app's value files")
+		warn("cannot tell which values change: "+err.Error(), "check "+finding.Command("git log")+" of the app's value files")
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
 		return p.nameDeletedKeys(a)
 	}
 	if len(changed.custom) > 0 {
-		warn("custom values stop applying: "+strings.Join(changed.custom, ", "), a.keepAdvice())
+		warn("custom values stop applying: "+strings.Join(changed.custom, ", "), finding.Prose(a.keepAdvice()))
 	}
 	a.warnOfRemovedKeys(changed.removed)
 	if len(changed.managed) == 0 {

@@ -49,7 +49,8 @@ func (p *Plan) checkValueFiles(a *App) error {
 	}
 	p.refuseLoss(a, changed, RuleFiles, "changed in git since the migration: ",
 		"copy the changes to the backup's inline values, or discard them with --force")
-	p.refuseLoss(a, unknown, RuleFiles, "may have changed since the migration: ", "check git log, then pass --force")
+	p.refuseLoss(a, unknown, RuleFiles, "may have changed since the migration: ", "check "+finding.Command("git log")+
+		", then pass --force")
 	return nil
 }
 

@@ -36,7 +36,7 @@ const (
 // New plans the rollback of the selected apps and writes nothing. An app that cannot be rolled back gets the action
 // Refused. New returns an error if it cannot plan at all, for example for an unknown app or an unreadable cluster.
 func New(ctx context.Context, in Input, options Options) (*Plan, error) {
-	p := &Plan{APIVersion: APIVersion, Kind: Kind, Apps: []App{}, Files: []string{}, Next: []string{}, in: in, options: options}
+	p := &Plan{APIVersion: APIVersion, Kind: Kind, Apps: []App{}, Files: []string{}, Next: []finding.Advice{}, in: in, options: options}
 	if err := p.selectApps(ctx); err != nil {
 		return nil, err
 	}
@@ -247,7 +247,7 @@ func (p *Plan) decide(a *App, live *argocd.Application) (err error) {
 	}
 	if _, _, by := t.tracked(live, p.label); by != "" && !trackedByRoot(live, by, p.RootApp) {
 		a.refuse(RuleTracked, fmt.Sprintf("Application %s syncs it, not the root app %s", by, p.RootApp),
-			"pass --root-app="+by+" if that is the root app")
+			finding.Prose("pass --root-app="+by+" if that is the root app"))
 		return nil
 	}
 	switch otherRevision := p.checkChart(a, live); {
@@ -287,7 +287,7 @@ func trackedByRoot(live *argocd.Application, by, root string) bool {
 }
 
 // refuseLoss refuses an app if the rollback would discard changes at the given places. With Force, it only warns.
-func (p *Plan) refuseLoss(a *App, places []string, rule, message, next string) {
+func (p *Plan) refuseLoss(a *App, places []string, rule, message string, next finding.Advice) {
 	if len(places) == 0 {
 		return
 	}
@@ -305,7 +305,7 @@ func (a *App) add(f finding.Finding) {
 }
 
 // refuse adds an error and marks the app as refused. The first error becomes the app's Reason.
-func (a *App) refuse(rule, message, next string) {
+func (a *App) refuse(rule, message string, next finding.Advice) {
 	a.add(finding.Finding{Rule: rule, Severity: finding.Error, Message: message, Next: next})
 	if a.Action != Refused {
 		a.Action, a.Reason = Refused, message

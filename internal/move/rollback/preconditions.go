@@ -82,7 +82,7 @@ func (p *Plan) checkRootApp(a *App, root *argocd.Application, inGit bool) {
 		a.refuse(RuleRootApp, fmt.Sprintf("the root app %s is syncing", name), "wait for the sync to finish")
 	case inGit && root.Automated():
 		a.refuse(RuleRootApp, fmt.Sprintf("auto-sync of the root app %s would undo the rollback", name),
-			fmt.Sprintf("pass --push, which removes the files from git first; or turn it off: %s", argocd.EndAutomation(p.in.Namespace, name)))
+			finding.Advicef("pass --push, which removes the files from git first; or turn it off: %s", argocd.EndAutomation(p.in.Namespace, name)))
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -95,7 +96,8 @@ func (p *Plan) keepFolder(ctx context.Context) error {
 func (p *Plan) checkGitFirst(a *App, root *argocd.Application, inGit bool) error {
 	if p.rootHasRead {
 		if inGit {
-			a.refuse(RuleRootApp, "the root app "+p.RootApp+" still finds the Application in git", "run git pull, and look for a second file that defines it")
+			a.refuse(RuleRootApp, "the root app "+p.RootApp+" still finds the Application in git", "run "+finding.Command("git pull")+
+				", and look for a second file that defines it")
 		}
 		return nil
 	}

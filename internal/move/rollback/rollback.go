@@ -123,7 +123,7 @@ type Plan struct {
 	// Commit is the hash of the last commit that Carry made, or empty.
 	Commit string `json:"commit,omitempty"`
 	// Next lists the remaining steps for the user.
-	Next []string `json:"next"`
+	Next []finding.Advice `json:"next"`
 	// DryRun is "client" or "server" after a dry run, and empty otherwise.
 	DryRun cluster.DryRun `json:"dryRun,omitempty"`
 

@@ -64,11 +64,11 @@ func (p *Plan) nameCustomKeys(a *App) error {
 	if err != nil {
 		return fmt.Errorf("read %s in HEAD: %w", path, err)
 	}
-	warning := finding.Finding{Rule: ruleValues, Severity: finding.Warning, File: path, Next: a.keepAdvice()}
+	warning := finding.Finding{Rule: ruleValues, Severity: finding.Warning, File: path, Next: finding.Prose(a.keepAdvice())}
 	custom, err := values.Parse(path, text)
 	if err != nil {
 		warning.Message = "the custom file is deleted, and its keys cannot be listed: it is not valid YAML"
-		warning.Next = "read it first; " + a.keepAdvice()
+		warning.Next = finding.Prose("read it first; " + a.keepAdvice())
 		a.add(warning)
 		return nil //nolint:nilerr // a broken file must not prevent the way back
 	}

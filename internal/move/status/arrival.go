@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // paused explains why Argo CD leaves an app alone, or returns the zero reason. The pause of another tool is its own
@@ -40,12 +41,12 @@ func (r *reporter) paused(live *argocd.Application) reason {
 		return reason{codePauseOverdue, "paused by an apl-controller that no longer runs, so it neither syncs nor heals", r.releaseCommand(), true}
 	}
 	why := "paused by " + r.masked(mark.By) + " until it has chart " + r.masked(argocd.ShortRevision(mark.Chart.Revision)) + ", at most until " + until
-	return reason{controllerstatus.Paused, why, "kubectl apl status --watch" + r.rootFlag(), true}
+	return reason{controllerstatus.Paused, why, r.withRoot(finding.Command("kubectl apl status --watch")), true}
 }
 
 func (r *reporter) suspended(live *argocd.Application, suspension pause.Suspension) reason {
 	id, _ := live.ID() // A platform app has one.
-	next := "kubectl apl resume " + id.String() + r.rootFlag()
+	next := r.withRoot(finding.Command("kubectl apl resume", id.String()))
 	why := "suspended"
 	if suspension.Reason != "" {
 		why += " (" + r.masked(suspension.Reason) + ")"
@@ -70,7 +71,7 @@ func (r *reporter) abandoned(mark pause.Mark) bool {
 }
 
 // releaseCommand returns one command for all the chosen apps whose pause is overdue or abandoned.
-func (r *reporter) releaseCommand() string {
+func (r *reporter) releaseCommand() finding.Advice {
 	if r.release != "" {
 		return r.release
 	}

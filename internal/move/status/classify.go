@@ -98,7 +98,7 @@ func (r *reporter) classify(id app.ID, result entry) entry {
 	case trouble.waits:
 		stage = trouble
 	case result.problem != "":
-		stage = reason{codeFilesUnreadable, result.problem, "kubectl apl validate", true}
+		stage = reason{codeFilesUnreadable, result.problem, finding.Command("kubectl apl validate"), true}
 	case conflict.waits && !isExcluded:
 		stage = conflict
 	case result.behind.waits && !isExcluded:

@@ -1,11 +1,15 @@
 package status
 
-import "github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
+import (
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
 
 // reason explains the state of an app, and gives the command to run next.
 type reason struct {
-	code      controllerstatus.Reason
-	why, next string
+	code controllerstatus.Reason
+	why  string
+	next finding.Advice
 	// waits is true if the app needs manual action.
 	waits bool
 }

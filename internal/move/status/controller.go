@@ -21,7 +21,7 @@ func (r *reporter) controllerFindings() (out []finding.Finding) {
 	if c.Is(controllerstatus.Stopped) {
 		out = append(out, finding.Finding{Rule: ruleControllerStopped, Severity: finding.Warning,
 			Message: "changes in the console and upgrades do not reach the moved apps",
-			Next:    "kubectl get pods -n " + r.controllerNamespace()})
+			Next:    finding.Command("kubectl get pods -n", r.controllerNamespace())})
 	}
 	if c.Is(controllerstatus.Running) && c.Suspended {
 		out = append(out, finding.Finding{Rule: ruleControllerSuspended, Severity: finding.Warning,
@@ -61,15 +61,15 @@ func (r *reporter) chartBehind(why string) reason {
 }
 
 // controllerNext returns the next step for a change that a running controller has not pushed.
-func (r *reporter) controllerNext() string {
+func (r *reporter) controllerNext() finding.Advice {
 	if r.in.Controller.Suspended {
-		return "kubectl apl controller resume"
+		return finding.Command("kubectl apl controller resume")
 	}
 	return r.controllerLogCommand()
 }
 
-func (r *reporter) controllerLogCommand() string {
-	return "kubectl logs deployment/" + controllerstatus.Name + " -n " + r.controllerNamespace()
+func (r *reporter) controllerLogCommand() finding.Advice {
+	return finding.Command("kubectl logs", "deployment/"+controllerstatus.Name, "-n", r.controllerNamespace())
 }
 
 func (r *reporter) controllerNamespace() string {

@@ -3,7 +3,6 @@ package status
 import (
 	"context"
 	"fmt"
-	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
@@ -18,7 +17,7 @@ import (
 
 // doubt explains why an app's sync status does not show that its values have arrived, or returns the zero reason.
 // The last argument is the result of wayBack.
-func (r *reporter) doubt(live *argocd.Application, verdict synced.Verdict, back string) reason {
+func (r *reporter) doubt(live *argocd.Application, verdict synced.Verdict, back finding.Advice) reason {
 	switch {
 	case verdict.State == synced.Refused:
 		return reason{controllerstatus.Refused, mask.WholeMessage(r.in.Detector, verdict.Refusal.String()), r.refusalNext(live, verdict.Refusal, back), true}
@@ -32,16 +31,16 @@ func (r *reporter) doubt(live *argocd.Application, verdict synced.Verdict, back 
 }
 
 // confirmCommand returns the command that has apps refreshed, or that waits for the controller to do so.
-func (r *reporter) confirmCommand() string {
+func (r *reporter) confirmCommand() finding.Advice {
 	if r.in.Controller.Is(controllerstatus.Running) && !r.in.Controller.Suspended {
-		return "kubectl apl status --watch" + r.rootFlag()
+		return r.withRoot(finding.Command("kubectl apl status --watch"))
 	}
 	return r.reconcileCommand()
 }
 
 // wayBack says how to take back what has changed in an app's value files since its last sync.
-func (r *reporter) wayBack(ctx context.Context, id app.ID, live *argocd.Application) string {
-	const unknown = "undo the change with git revert"
+func (r *reporter) wayBack(ctx context.Context, id app.ID, live *argocd.Application) finding.Advice {
+	unknown := "undo the change with " + finding.Command("git revert")
 	log := r.log()
 	if log == nil {
 		return unknown
@@ -60,17 +59,16 @@ func (r *reporter) wayBack(ctx context.Context, id app.ID, live *argocd.Applicat
 		commits = append(commits, fmt.Sprintf("%.10s", last.ID))
 	}
 	if commits == nil {
-		return "take the platform's change back in the console (kubectl apl history " + id.String() + " shows it)"
+		return "take the platform's change back in the console (" + finding.Command("kubectl apl history", id.String()) + " shows it)"
 	}
-	git := "git -C " + r.in.RepoDir
-	return "undo the change: " + git + " revert --no-edit " + strings.Join(commits, " ") + " && " + git + " push"
+	return "undo the change: " + r.git("revert", "--no-edit").With(commits...) + " && " + r.git("push")
 }
 
 // maxReverted is the most commits that wayBack names. If an older one is the cause, the next status names that.
 const maxReverted = 3
 
 // refusalNext returns the way out of a refusal. It has no command that deletes, because it does not know which field changes.
-func (r *reporter) refusalNext(live *argocd.Application, refused synced.Refusal, back string) string {
+func (r *reporter) refusalNext(live *argocd.Application, refused synced.Refusal, back finding.Advice) finding.Advice {
 	if !refused.Immutable || refused.Kind == "" {
 		return "remove the cause and run " + r.reconcileCommand() + ", or " + back
 	}
@@ -81,13 +79,13 @@ func (r *reporter) refusalNext(live *argocd.Application, refused synced.Refusal,
 		}
 	}
 	if dryrun.HoldsData(object) {
-		return dryrun.Recreate(object) + "; or " + back
+		return finding.Prose(dryrun.Recreate(object)+"; or ") + back
 	}
-	advice := back + "; or " + dryrun.Recreate(object)
+	advice := back + "; or " + finding.Prose(dryrun.Recreate(object))
 	last := synced.CommitOf(live)
 	if object.Kind != "StatefulSet" || last == "" {
 		return advice
 	}
-	diff := fmt.Sprintf("kubectl apl diff %s --base %.10s", finding.ShellQuote(live.Name()), last)
+	diff := finding.Command("kubectl apl diff", live.Name(), "--base", fmt.Sprintf("%.10s", last))
 	return advice + "; if only a volume's size changes, get the steps with " + diff
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
@@ -26,7 +27,7 @@ func (r *reporter) driftReason(ctx context.Context, id app.ID, live *argocd.Appl
 		return reason{}, err
 	}
 	if !committed {
-		return reason{codeNotCommitted, why + ": not committed", "git -C " + r.in.RepoDir + " status", true}, nil
+		return reason{codeNotCommitted, why + ": not committed", r.git("status"), true}, nil
 	}
 	remote, merged, err := clone.Tracked(ctx)
 	switch {
@@ -44,7 +45,7 @@ func (r *reporter) driftReason(ctx context.Context, id app.ID, live *argocd.Appl
 	case !pushed && changesApplication(ctx, clone, remote, id): // Unlike git push, that command pauses the app for a new chart.
 		return reason{controllerstatus.NotPushed, why + ": not pushed", r.reconcileCommand(), true}, nil
 	case !pushed:
-		return reason{controllerstatus.NotPushed, why + ": not pushed", "git -C " + r.in.RepoDir + " push", true}, nil
+		return reason{controllerstatus.NotPushed, why + ": not pushed", r.git("push"), true}, nil
 	case !live.Automated():
 		return reason{CodeAutoSyncOff, why + ": pushed, but auto-sync is off", r.diffCommand(id.String()), true}, nil
 	}
@@ -92,7 +93,7 @@ func (r *reporter) oldClone(file, live *argocd.Application) reason {
 		return reason{}
 	}
 	why := "Argo CD reads " + reads.String() + ", but this clone's Application files name " + named.String()
-	return reason{controllerstatus.RepoDiffers, why, reads.SwitchCommand("git -C "+r.in.RepoDir, named), true}
+	return reason{controllerstatus.RepoDiffers, why, reads.SwitchCommand(r.in.RepoDir, named), true}
 }
 
 // pullAnswers reports whether a reason comes from comparing the clone with the cluster, so that a pull can end it.
@@ -100,9 +101,13 @@ func (r *reporter) pullAnswers(found reason) bool {
 	return found.next == r.pullCommand() || found.next == r.fetchCommand()
 }
 
-func (r *reporter) pullCommand() string { return "git -C " + r.in.RepoDir + " pull" }
+func (r *reporter) pullCommand() finding.Advice {
+	return r.git("pull")
+}
 
-func (r *reporter) fetchCommand() string { return "git -C " + r.in.RepoDir + " fetch" }
+func (r *reporter) fetchCommand() finding.Advice {
+	return r.git("fetch")
+}
 
 // matchesWorkTree reports whether both value files of an app, as returned by the read function, match the work tree.
 func (r *reporter) matchesWorkTree(id app.ID, read func(path string) ([]byte, bool, error)) (bool, error) {

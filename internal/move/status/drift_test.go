@@ -88,7 +88,7 @@ func TestNotPushed(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if got := report.Apps[0]; got.Stage != status.Written || got.Next != test.next {
+			if got := report.Apps[0]; got.Stage != status.Written || got.Next.String() != test.next {
 				t.Errorf("%s, because %s: %s", got.Stage, got.Why, got.Next)
 			}
 		})
@@ -132,7 +132,7 @@ func TestDrift(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if got := report.Apps[0]; got.Stage != status.HandedOff || got.Drift == nil || *got.Drift != 1 || got.Next != test.next || !got.Waits {
+			if got := report.Apps[0]; got.Stage != status.HandedOff || got.Drift == nil || *got.Drift != 1 || got.Next.String() != test.next || !got.Waits {
 				t.Errorf("%s, because %s: %s", got.Stage, got.Why, got.Next)
 			}
 		})

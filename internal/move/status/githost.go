@@ -37,6 +37,6 @@ func (r *reporter) servesValuesRepo(a *App) reason {
 	return reason{codeServesValuesRepo, gitHostRisk, r.rollbackCommand(a.App), false}
 }
 
-func (r *reporter) rollbackCommand(apps ...string) string {
-	return "kubectl apl rollback " + strings.Join(apps, " ") + " --push" + r.rootFlag()
+func (r *reporter) rollbackCommand(apps ...string) finding.Advice {
+	return r.withRoot(finding.Command("kubectl apl rollback", apps...).With("--push"))
 }

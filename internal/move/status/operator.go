@@ -22,8 +22,8 @@ import (
 
 func (r *reporter) operatorActive() bool { return liveapps.CheckOperator(r.in.Operator).Active }
 
-func (r *reporter) reconcileCommand() string {
-	return "kubectl apl reconcile --push --wait" + r.rootFlag()
+func (r *reporter) reconcileCommand() finding.Advice {
+	return r.withRoot(finding.Command("kubectl apl reconcile --push --wait"))
 }
 
 // behind returns a reason if git lags behind the spec.source that apl-operator wrote. Argo CD ignores that field in a
@@ -37,7 +37,7 @@ func (r *reporter) behind(inGit inventory.App, live *argocd.Application) reason 
 	if !moved || err != nil {
 		return reason{}
 	}
-	edit := "$EDITOR " + path.Join(r.in.RepoDir, layout.ApplicationFile(form.ID))
+	edit := "$EDITOR " + path.Join(finding.ShellQuote(r.in.RepoDir), layout.ApplicationFile(form.ID))
 	written, found := applied.Of(live)
 	wanted := written.Source.TargetRevision
 	current := found && r.operatorActive() && applied.OperatorOwns(live) && written.Writer() == ""
@@ -45,23 +45,23 @@ func (r *reporter) behind(inGit inventory.App, live *argocd.Application) reason 
 	switch {
 	case !found || !argocd.SameRepo(written.Source.RepoURL, chart.RepoURL):
 		if current {
-			return reason{codeChartRepoDiffers, "spec.source names another chart repository, so reconcile does not follow it", edit, true}
+			return reason{codeChartRepoDiffers, "spec.source names another chart repository, so reconcile does not follow it", finding.Prose(edit), true}
 		}
 	case argocd.CheckRevision(wanted) != nil || !newer(wanted, chart.TargetRevision, current):
 		if current && live.Name() != argocd.OperatorApp && valuesDiffer(written, inGit) {
 			return r.cloneBehind("git is behind apl-operator: it has computed other managed values")
 		}
 	case live.Name() == argocd.OperatorApp: // reconcile skips this app
-		return reason{codeGitBehind, otherChart + "; set its targetRevision", edit, true}
+		return reason{codeGitBehind, otherChart + "; set its targetRevision", finding.Prose(edit), true}
 	case current:
 		return r.chartBehind(otherChart)
 	default:
 		return reason{codeGitBehind, otherChart + "; check out apl-core at the new version, reconcile, and push",
-			"kubectl apl reconcile --helmfile apl-core --revision " + finding.ShellQuote(wanted), true}
+			finding.Command("kubectl apl reconcile --helmfile apl-core --revision", wanted), true}
 	}
 	if paths := live.Annotation(argocd.RefreshPaths); paths != argocd.WatchValueFiles(paths, form.ID) {
 		return reason{codeEditsHidden, "annotation " + argocd.RefreshPaths + " can hide edits; add the absolute paths of both value files",
-			edit, true}
+			finding.Prose(edit), true}
 	}
 	return reason{}
 }
@@ -104,7 +104,7 @@ func (r *reporter) readGates() {
 	gates, err := settings.ReadEnabledFlags(r.readFile)
 	if err != nil {
 		r.platform = append(r.platform, finding.Finding{Rule: "settings-parse", Severity: finding.Info,
-			Message: "disabled apps not checked: " + r.masked(err.Error()), Next: "kubectl apl validate"})
+			Message: "disabled apps not checked: " + r.masked(err.Error()), Next: finding.Command("kubectl apl validate")})
 		return
 	}
 	r.gate = gates.Gate
@@ -130,7 +130,7 @@ func (r *reporter) disabled(id app.ID, e evidence) reason {
 	case e.live.Deleting():
 		return reason{codeDisabled, why + "; it is being deleted", "", false}
 	case e.live.HasSources() && (!e.operator || !hasSource(e.live)):
-		return reason{codeDisabled, why + ", but its Application is still there", "kubectl apl remove " + id.String() + r.rootFlag(), true}
+		return reason{codeDisabled, why + ", but its Application is still there", r.withRoot(finding.Command("kubectl apl remove", id.String())), true}
 	}
 	return reason{codeDisabled, why + ": a running apl-operator deletes it with its data", "", false}
 }

@@ -21,7 +21,7 @@ func (r *reporter) pausedFindings() []finding.Finding {
 	if !r.operatorPaused() {
 		return nil
 	}
-	helmfile := "kubectl apl reconcile --helmfile apl-core --push" + r.rootFlag()
+	helmfile := r.withRoot(finding.Command("kubectl apl reconcile --helmfile apl-core --push"))
 	f := finding.Finding{Rule: preflight.RulePaused, Severity: finding.Info,
 		Message: "apl-operator is paused, so settings that were pushed since have no effect", Next: r.resumeCommand()}
 	isMoved := func(a *argocd.Application) bool {
@@ -38,15 +38,19 @@ func (r *reporter) pausedFindings() []finding.Finding {
 	return []finding.Finding{f}
 }
 
-func (r *reporter) resumeCommand() string { return argocd.ResumeOperator }
+func (r *reporter) resumeCommand() finding.Advice { return argocd.ResumeOperator() }
 
 // handoffCommand returns "kubectl apl handoff" with some arguments. If the operator is paused and will run again, it returns
 // the command that resumes it. The controller and rollback need its spec.source, and a rollback needs the root app's auto-sync off.
-func (r *reporter) handoffCommand(args string) string {
+func (r *reporter) handoffCommand(component string) finding.Advice {
 	if r.operatorReturns {
 		return r.resumeCommand()
 	}
-	return "kubectl apl handoff " + args
+	command := finding.Command("kubectl apl handoff", component)
+	if component == "apps" {
+		return r.withRoot(command)
+	}
+	return command
 }
 
 // handedOver reports whether manifest files have taken the place of an -artifacts Application. Without a repo, it

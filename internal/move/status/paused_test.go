@@ -62,7 +62,7 @@ func TestAPausedOperator(t *testing.T) {
 				t.Errorf("the pause is not told once, with the way to apply settings: %s", text)
 			}
 			offersHandoff := strings.Contains(text, "apl handoff")
-			offersResume := strings.Contains(text, argocd.ResumeOperator)
+			offersResume := strings.Contains(text, argocd.ResumeOperator().String())
 			if offersHandoff != test.handedOver || offersResume == test.handedOver {
 				t.Errorf("wrong advice: %s", text)
 			}

@@ -1,7 +1,6 @@
 package status
 
 import (
-	"fmt"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
@@ -9,6 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/artifactapps"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // reasonOf returns the explanation and next command for the app's stage.
@@ -24,12 +24,12 @@ func (r *reporter) reasonOf(a *App, e evidence) reason {
 			}
 		}
 		if a.Application == argocd.OperatorApp {
-			return reason{codeNotMoved, "upgrades itself; migrate skips it unless named", "kubectl apl migrate --help", false}
+			return reason{codeNotMoved, "upgrades itself; migrate skips it unless named", finding.Command("kubectl apl migrate --help"), false}
 		}
 		if e.live != nil && e.live.HasSources() {
-			return reason{codeNotMoved, "has several sources and no value files from the values repo", "kubectl apl migrate --help", false}
+			return reason{codeNotMoved, "has several sources and no value files from the values repo", finding.Command("kubectl apl migrate --help"), false}
 		}
-		return reason{codeNotMoved, "not migrated yet", "kubectl apl migrate --help", false}
+		return reason{codeNotMoved, "not migrated yet", finding.Command("kubectl apl migrate --help"), false}
 	case Written, Adopted:
 		return r.notSynced(a.Application, e)
 	case Leftover:
@@ -52,7 +52,7 @@ func inlineArtifacts(live *argocd.Application) reason {
 	if live != nil && artifactapps.StaysInline([]byte(live.LiveValues().Text)) != "" {
 		return reason{codeNotMoved, "holds a Secret with data, so it stays inline", "", false}
 	}
-	return reason{codeNotMoved, "not migrated yet; it needs --with-artifacts", "kubectl apl migrate --help", false}
+	return reason{codeNotMoved, "not migrated yet; it needs --with-artifacts", finding.Command("kubectl apl migrate --help"), false}
 }
 
 // dropSource returns a reason whose next command removes a leftover spec.source.
@@ -68,14 +68,14 @@ func (r *reporter) notSynced(name string, e evidence) reason {
 	case e.root == nil && e.file && held.waits && (r.pushed != nil || r.committed != nil && !r.committed[name]):
 		return reason{held.code, "its Application file " + held.why, held.next, true}
 	case e.root == nil && root == argocd.RootApp && r.in.Operator.Running():
-		return reason{codeNoRootApp, "waiting for apl-operator to create the root app " + root, "kubectl apl status --watch", true}
+		return reason{codeNoRootApp, "waiting for apl-operator to create the root app " + root, finding.Command("kubectl apl status --watch"), true}
 	case e.root == nil && r.in.Repo == nil:
-		return reason{codeNoRootApp, "there is no root app " + root, "kubectl apl bootstrap --help", true}
+		return reason{codeNoRootApp, "there is no root app " + root, finding.Command("kubectl apl bootstrap --help"), true}
 	case e.root == nil:
-		return reason{codeNoRootApp, "there is no root app " + root, "kubectl apl bootstrap" + r.rootFlag(), true}
+		return reason{codeNoRootApp, "there is no root app " + root, r.withRoot(finding.Command("kubectl apl bootstrap")), true}
 	case e.root.Reported().Sync == "" && !r.trouble(e.root).waits:
 		return reason{controllerstatus.NotApplied, "waiting for Argo CD to refresh the root app " + root,
-			"kubectl get pods -n " + r.in.Namespace, true}
+			finding.Command("kubectl get pods -n", r.in.Namespace), true}
 	case !e.root.Compared():
 		return r.rootFailing(e.root)
 	case !e.inGit && e.file && held.waits:
@@ -83,10 +83,10 @@ func (r *reporter) notSynced(name string, e evidence) reason {
 	case e.live != nil && !e.inGit:
 		return reason{controllerstatus.FilesMissing, "the root app " + root + " cannot find the Application file in git", r.refreshCommand(root), true}
 	case !e.root.Automated():
-		return reason{CodeAutoSyncOff, "the root app " + root + " has auto-sync off", r.handoffCommand("apps" + r.rootFlag()), true}
+		return reason{CodeAutoSyncOff, "the root app " + root + " has auto-sync off", r.handoffCommand("apps"), true}
 	case e.live == nil && !e.file:
 		return reason{codeNoApplication, "has value files, but no Application in the repo or the cluster",
-			"kubectl apl validate", true}
+			finding.Command("kubectl apl validate"), true}
 	}
 	return reason{controllerstatus.NotApplied, "the root app " + root + " has not applied its Application file" + r.detail(e.root), r.syncCommand(e.root), true}
 }
@@ -95,11 +95,11 @@ func (r *reporter) notSynced(name string, e evidence) reason {
 func (r *reporter) notPushed(name string) reason {
 	switch {
 	case r.committed != nil && !r.committed[name]:
-		return reason{codeNotCommitted, "is not committed", "git -C " + r.in.RepoDir + " status", true}
+		return reason{codeNotCommitted, "is not committed", r.git("status"), true}
 	case r.pushed[name]:
 		return reason{}
 	}
-	return reason{controllerstatus.NotPushed, "is not pushed", "git -C " + r.in.RepoDir + " push", true}
+	return reason{controllerstatus.NotPushed, "is not pushed", r.git("push"), true}
 }
 
 // rootFailing explains why the root app has no comparison. Argo CD names the object and the cause at the end of a long message.
@@ -115,20 +115,23 @@ func (r *reporter) rootFailing(root *argocd.Application) reason {
 	return reason{codeRootAppFailing, subject + " cannot compare the cluster with git" + detail, r.describeCommand(root.Name()), true}
 }
 
-// rootFlag returns the --root-app flag, or "" for the default root app.
-func (r *reporter) rootFlag() string {
+// withRoot adds --root-app to a command, unless the root app is the default one.
+func (r *reporter) withRoot(command finding.Advice) finding.Advice {
 	if r.in.RootApp == argocd.RootApp {
-		return ""
+		return command
 	}
-	return " --root-app=" + r.in.RootApp
+	return command.With("--root-app=" + r.in.RootApp)
 }
 
+// git returns a git command for the repo.
+func (r *reporter) git(args ...string) finding.Advice { return finding.Git(r.in.RepoDir, args...) }
+
 // describeCommand returns the command that shows the status of an Application.
-func (r *reporter) describeCommand(name string) string {
-	return fmt.Sprintf("kubectl describe applications.argoproj.io %s -n %s", name, r.in.Namespace)
+func (r *reporter) describeCommand(name string) finding.Advice {
+	return finding.Command("kubectl describe applications.argoproj.io", name, "-n", r.in.Namespace)
 }
 
 // refreshCommand returns the command that makes Argo CD compare an Application with git.
-func (r *reporter) refreshCommand(name string) string {
-	return fmt.Sprintf("kubectl annotate applications.argoproj.io %s -n %s argocd.argoproj.io/refresh=normal --overwrite", name, r.in.Namespace)
+func (r *reporter) refreshCommand(name string) finding.Advice {
+	return finding.Command("kubectl annotate applications.argoproj.io", name, "-n", r.in.Namespace, "argocd.argoproj.io/refresh=normal", "--overwrite")
 }

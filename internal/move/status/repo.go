@@ -105,6 +105,6 @@ func (r *reporter) incomparable(a *App, f *finding.Finding) reason {
 	return reason{codeDriftUnknown, r.masked(f.Message), r.diffCommand(a.App), true}
 }
 
-func (r *reporter) diffCommand(name string) string {
-	return "kubectl apl diff " + name
+func (r *reporter) diffCommand(name string) finding.Advice {
+	return finding.Command("kubectl apl diff", name)
 }

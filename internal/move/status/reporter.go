@@ -37,7 +37,7 @@ type reporter struct {
 	// gate reports whether the settings enable an app. It is nil without a repo.
 	gate func(app.ID) (on, known bool, why string)
 	// release caches releaseCommand until an Application changes.
-	release string
+	release finding.Advice
 	// gitHost holds the apps that serve the values repo.
 	gitHost []app.ID
 	// platform holds the findings about the platform as a whole.
@@ -67,7 +67,7 @@ type entry struct {
 	// arrival is what the app's sync status is worth.
 	arrival synced.Verdict
 	// wayBack says how to undo a change that is refused.
-	wayBack string
+	wayBack finding.Advice
 	// oldClone explains that the clone is of a repo or branch that Argo CD has left.
 	oldClone reason
 	// overrides holds the warnings about the overrides in the repo.

@@ -20,7 +20,7 @@ func (r *reporter) roundFindings() (out []finding.Finding) {
 		round.Error = r.in.Controller.OperatorError
 	}
 	failing := finding.Finding{Rule: ruleOperatorFailing, Severity: finding.Warning,
-		Next: "kubectl logs deployment/apl-operator -n " + liveapps.Namespace}
+		Next: finding.Command("kubectl logs deployment/apl-operator -n", liveapps.Namespace)}
 	switch version := r.undeployedVersion(); {
 	case round.Error != "":
 		failing.Message = "the last round of apl-operator failed: " + round.Error

@@ -21,6 +21,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/move/status"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // life is one app on an API server, whom several write.
@@ -123,7 +124,7 @@ func TestStages(t *testing.T) {
 		step.do()
 		got := l.status()
 		want := got
-		want.Stage, want.RevertedBy, want.Next = step.stage, step.by, step.next
+		want.Stage, want.RevertedBy, want.Next = step.stage, step.by, finding.Prose(step.next)
 		want.Waits = step.stage != status.Inline && step.next != ""
 		if diff := cmp.Diff(want, got); diff != "" {
 			t.Errorf("%s (-want +got)\n%s", step.reason, diff)

@@ -77,8 +77,8 @@ type App struct {
 	// Reason is a code for Why, such as SyncFailing. It is empty if Why is.
 	Reason string `json:"reason,omitempty"`
 	// Why explains the app's state, and Next is the command to run. Both are empty if nothing is left to do.
-	Why  string `json:"why"`
-	Next string `json:"next"`
+	Why  string         `json:"why"`
+	Next finding.Advice `json:"next"`
 	// Waits reports whether the app needs manual action, because its migration has stalled or it is not running properly.
 	Waits bool `json:"waits"`
 	// NeedsPull is true if the app waits only because the clone is behind its remote. The app itself may be fine.
@@ -119,7 +119,7 @@ type Input struct {
 	RootApp, Namespace string
 	// Names selects apps by namespace/releaseName or by app name. An empty list selects all.
 	Names []string
-	// RepoDir is the shell-quoted path of the repo.
+	// RepoDir is the path of the repo.
 	RepoDir string
 	// Now returns the current time. If it is nil, no pause counts as overdue.
 	Now func() time.Time

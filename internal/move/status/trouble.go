@@ -50,7 +50,7 @@ func (r *reporter) detail(a *argocd.Application) string {
 
 // syncCommand returns the command that refreshes an Application. During a sync it returns one that shows the status
 // instead, because a stuck sync blocks new ones.
-func (r *reporter) syncCommand(a *argocd.Application) string {
+func (r *reporter) syncCommand(a *argocd.Application) finding.Advice {
 	if a.Syncing() {
 		return r.describeCommand(a.Name())
 	}

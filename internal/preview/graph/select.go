@@ -1,7 +1,6 @@
 package graph
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -9,6 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // interest is how much of a pair the report shows.
@@ -32,7 +32,7 @@ func Select(pairs []*Pair, apps []string) error {
 	for _, name := range apps {
 		named := Named(pairs, name)
 		if len(named) == 0 {
-			return fmt.Errorf("no Application is named %q%s", name, hint(name, pairs))
+			return finding.Errorf("no Application is named %q%s", name, hint(name, pairs))
 		}
 		for _, p := range named {
 			isNamed[p] = true
@@ -92,7 +92,7 @@ func SelectAsNew(pairs []*Pair, isNew func(*Pair) bool) {
 }
 
 // hint returns the end of the message about an unknown name.
-func hint(name string, pairs []*Pair) string {
+func hint(name string, pairs []*Pair) finding.Advice {
 	var known, listed []string
 	var ofPlatform []app.ID
 	for _, p := range pairs {
@@ -106,17 +106,17 @@ func hint(name string, pairs []*Pair) string {
 	}
 	slices.Sort(known)
 	if similar := phrase.Suggest(name, slices.Compact(known)); similar != "" {
-		return similar
+		return finding.Prose(similar)
 	}
 	if ofPlatform != nil {
-		return inventory.NameHint(name, ofPlatform)
+		return finding.Prose(inventory.NameHint(name, ofPlatform))
 	}
 	if listed == nil {
-		return "; list the apps with kubectl apl get"
+		return "; list the apps with " + finding.Command("kubectl apl get")
 	}
 	const few = 8
 	slices.Sort(listed)
-	return "; the apps are " + phrase.List(slices.Compact(listed), few)
+	return finding.Prose("; the apps are " + phrase.List(slices.Compact(listed), few))
 }
 
 // Names returns the names by which a user can select the app. The node may be nil.

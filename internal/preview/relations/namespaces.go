@@ -112,14 +112,14 @@ func (x *index) missingNamespace(ctx context.Context, p *graph.Pair, o manifest.
 	}
 	if x.knowsNamespaces(p) {
 		reason := "the cluster has no namespace " + namespace + ", and no app creates it"
-		return Problem{Pair: p, Object: o, Risk: newRisk(syncrisk.Refused, metadataField("namespace"), reason, next, "")}
+		return Problem{Pair: p, Object: o, Risk: newRisk(syncrisk.Refused, metadataField("namespace"), reason, finding.Prose(next), "")}
 	}
 	severity := finding.Info
 	if meant != "" || isSwapped {
 		severity = finding.Warning
 	}
 	message := nameOf(o.ID) + ": no app creates or uses the namespace " + namespace + ", so the sync fails unless it exists"
-	return newNote(p, RuleUnknownNamespace, severity, message, next).about(o)
+	return newNote(p, RuleUnknownNamespace, severity, message, finding.Prose(next)).about(o)
 }
 
 // isSwapped reports whether an object is named after a namespace of its app, and its namespace after the app or one of

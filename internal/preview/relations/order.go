@@ -40,7 +40,7 @@ func (x *index) lateObjects(ctx context.Context, p *graph.Pair) (problems []Prob
 			}
 			reason := "it needs the " + r.String() + ", which the sync creates only after it"
 			next := "give the " + r.String() + " the same hook or an earlier wave"
-			risk := newRisk(syncrisk.BrokenReference, r.At, reason, next, "unless the cluster has that already")
+			risk := newRisk(syncrisk.BrokenReference, r.At, reason, finding.Prose(next), "unless the cluster has that already")
 			problems = append(problems, Problem{Pair: p, Object: o, Risk: risk})
 		}
 	}
@@ -72,13 +72,13 @@ func (x *index) lateVariables(_ context.Context, p *graph.Pair) (problems []Prob
 			reason := "the variable " + use.In + " stands before " + use.Name + ", so it gets the text $(" + use.Name + ")"
 			next := "put " + use.Name + " first, also in a patch that has " + use.In
 			if old >= 0 && !use.HasEnvFrom {
-				problems = append(problems, Problem{Pair: p, Object: o, Risk: newRisk(syncrisk.BrokenReference, use.At, reason, next, "")})
+				problems = append(problems, Problem{Pair: p, Object: o, Risk: newRisk(syncrisk.BrokenReference, use.At, reason, finding.Prose(next), "")})
 				continue
 			}
 			if use.HasEnvFrom {
 				reason += ", or the value from envFrom"
 			}
-			note := newNote(p, RuleVariableOrder, finding.Warning, nameOf(o.ID)+": "+reason, next).about(o)
+			note := newNote(p, RuleVariableOrder, finding.Warning, nameOf(o.ID)+": "+reason, finding.Prose(next)).about(o)
 			note.Note.At = use.At
 			problems = append(problems, note)
 		}

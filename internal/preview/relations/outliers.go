@@ -40,7 +40,7 @@ func (x *index) olderVersions(ctx context.Context, p *graph.Pair) (problems []Pr
 		}
 		if common := unanimous(peers); common != "" && version.CompareKubeAwareVersionStrings(own, common) < 0 {
 			message := fmt.Sprintf("%s has the version %s, while the %d others of its kind have %s", nameOf(e.ID), own, len(peers), common)
-			problems = append(problems, newNote(p, dryrun.RuleSuspect, finding.Warning, message, "use "+common+", or check that the cluster still serves "+own).about(e.After))
+			problems = append(problems, newNote(p, dryrun.RuleSuspect, finding.Warning, message, finding.Prose("use "+common+", or check that the cluster still serves "+own)).about(e.After))
 		}
 	}
 	return problems
@@ -122,7 +122,7 @@ func (x *index) strayApplication(ctx context.Context, p *graph.Pair) []Problem {
 		return nil
 	}
 	message := fmt.Sprintf("the Application is in the namespace %s, while the %d others are in %s; Argo CD ignores it unless it watches %[1]s", own, len(peers), common)
-	return []Problem{newNote(p, dryrun.RuleSuspect, finding.Warning, message, "set metadata.namespace to "+common)}
+	return []Problem{newNote(p, dryrun.RuleSuspect, finding.Warning, message, finding.Prose("set metadata.namespace to "+common))}
 }
 
 // unanimous returns the text that all peers have, or "" if they differ or are too few.

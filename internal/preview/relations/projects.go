@@ -227,7 +227,7 @@ func (x *index) doubtOfInheritance() string {
 
 // missingProject reports a project that the change deletes, or that an app gets although nothing is known of it.
 func (x *index) missingProject(ctx context.Context, p *graph.Pair, name string) []Problem {
-	refuse := func(reason, next, condition string) []Problem {
+	refuse := func(reason string, next finding.Advice, condition string) []Problem {
 		risk := newRisk(syncrisk.Refused, values.Path{}.Key("spec").Key("project"), reason, next, condition)
 		return []Problem{{Pair: p, Risk: risk, Blocks: "once the project " + name + " exists"}}
 	}
@@ -243,9 +243,9 @@ func (x *index) missingProject(ctx context.Context, p *graph.Pair, name string) 
 	case slices.Contains(known, name):
 		return nil
 	case x.Judge.Cluster.AllProjects:
-		return refuse("the cluster has no project "+name, question(meant), p.AwaitedSync())
+		return refuse("the cluster has no project "+name, finding.Prose(question(meant)), p.AwaitedSync())
 	case meant != "":
-		return refuse("git has no project "+name, question(meant), "unless the cluster has it")
+		return refuse("git has no project "+name, finding.Prose(question(meant)), "unless the cluster has it")
 	case len(known) > 1:
 		message := "git has no project " + name + ", so the app does not sync unless the cluster has it"
 		return []Problem{newNote(p, RuleUnknownProject, finding.Info, message, "")}

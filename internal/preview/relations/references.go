@@ -117,7 +117,7 @@ func (x *index) newReferences(ctx context.Context, p *graph.Pair) (problems []Pr
 			case replacesWorking && (hint != "" || !r.OnlyIfEdited):
 				problems = append(problems, x.broken(p, o, r, alike, doubtOfOutside(r, alike)))
 			case hint != "":
-				note := newNote(p, RuleMisspelt, finding.Warning, nameOf(o.ID)+": "+lack(r, alike), hint)
+				note := newNote(p, RuleMisspelt, finding.Warning, nameOf(o.ID)+": "+lack(r, alike), finding.Prose(hint))
 				note.Note.At = fieldAtFault(r, alike)
 				note.Note.Tree = o.Tree
 				problems = append(problems, note)
@@ -133,7 +133,7 @@ func (x *index) newReferences(ctx context.Context, p *graph.Pair) (problems []Pr
 		if len(unknown) == 1 {
 			next = "create the " + unknown[0] + " before this syncs"
 		}
-		problems = append(problems, newNote(p, RuleUnknownReference, finding.Info, message, next))
+		problems = append(problems, newNote(p, RuleUnknownReference, finding.Info, message, finding.Prose(next)))
 	}
 	return onePerReason(problems)
 }
@@ -182,7 +182,7 @@ func (x *index) broken(p *graph.Pair, o manifest.Object, r references.Reference,
 		condition = "" // The condition of a loss is about the assumed Application too, and all risks of its app get one later.
 	}
 	condition = phrase.Join(", ", condition, x.doubtOfUnrendered(p, r))
-	risk := newRisk(syncrisk.BrokenReference, fieldAtFault(r, alike), lack(r, alike), x.hint(p, r, alike), condition)
+	risk := newRisk(syncrisk.BrokenReference, fieldAtFault(r, alike), lack(r, alike), finding.Prose(x.hint(p, r, alike)), condition)
 	return Problem{Pair: p, Object: o, Risk: risk}
 }
 
@@ -265,7 +265,7 @@ func misspeltVariables(p *graph.Pair, earlier, o manifest.Object) (problems []Pr
 		if meant == "" || slices.ContainsFunc(old, func(other references.Variable) bool { return other.Name == v.Name }) {
 			continue
 		}
-		note := newNote(p, RuleMisspelt, finding.Warning, nameOf(o.ID)+": the container does not define the variable "+v.Name, question(meant))
+		note := newNote(p, RuleMisspelt, finding.Warning, nameOf(o.ID)+": the container does not define the variable "+v.Name, finding.Prose(question(meant)))
 		note.Note.At = v.At
 		note.Note.Tree = o.Tree
 		problems = append(problems, note)

@@ -131,11 +131,11 @@ func unlessRendered(ctx context.Context, p *graph.Pair, change string) []Problem
 	return nil
 }
 
-func newRisk(kind syncrisk.RiskKind, at values.Path, reason, next, condition string) syncrisk.Risk {
+func newRisk(kind syncrisk.RiskKind, at values.Path, reason string, next finding.Advice, condition string) syncrisk.Risk {
 	return syncrisk.Risk{Kind: kind, Reason: reason, Next: next, Condition: condition, Paths: []values.Path{at}}
 }
 
-func newNote(p *graph.Pair, rule string, severity finding.Severity, message, next string) Problem {
+func newNote(p *graph.Pair, rule string, severity finding.Severity, message string, next finding.Advice) Problem {
 	return Problem{Pair: p, Note: syncrisk.Note{Finding: finding.Finding{Rule: rule, Severity: severity, Message: message, Next: next}}}
 }
 

@@ -165,7 +165,7 @@ type App struct {
 	Values   []Field  `json:"values,omitempty"`
 	Objects  []Object `json:"objects,omitempty"`
 	// RetryStep is the command that makes Argo CD sync again, if an object stays missing after its steps.
-	RetryStep string `json:"retryStep,omitempty"`
+	RetryStep finding.Advice `json:"retryStep,omitempty"`
 	// Files lists the changed files that an added, removed or changed app reads.
 	Files []ChangedFile `json:"files,omitempty"`
 	// Hooks lists the unchanged hooks that run again, because other changes start a sync.
@@ -218,7 +218,7 @@ func (a App) IsFile() bool {
 }
 
 // Steps returns the steps of the app's objects, in the order in which they are typed.
-func (a App) Steps() (commands []string) {
+func (a App) Steps() (commands []finding.Advice) {
 	for _, o := range a.Objects {
 		commands = append(commands, o.Steps...)
 	}
@@ -241,8 +241,8 @@ type Object struct {
 	Risks  []syncrisk.Risk `json:"risks,omitempty"`
 	// Steps holds the commands that get a change of an immutable field into the cluster, once git has it. Those of an
 	// app's objects are one sequence. Without steps, Cost says what replacing the object costs.
-	Steps []string `json:"steps,omitempty"`
-	Cost  string   `json:"cost,omitempty"`
+	Steps []finding.Advice `json:"steps,omitempty"`
+	Cost  string           `json:"cost,omitempty"`
 	// Hidden is true if preview.hide has the object.
 	Hidden bool `json:"hidden,omitempty"`
 

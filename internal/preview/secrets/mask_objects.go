@@ -68,7 +68,7 @@ func MaskRisk(r syncrisk.Risk, found *mask.Masker) syncrisk.Risk {
 	}
 	r.Detail = found.Hide(r.Detail)
 	r.Reason = found.Hide(r.Reason)
-	r.Next = found.Hide(r.Next)
+	r.Next = r.Next.Map(found.Hide)
 	r.Paths = nil
 	return r
 }

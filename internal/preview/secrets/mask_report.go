@@ -6,6 +6,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // HideInReport masks the secrets of all apps in the names and sentences of a report. The maskers of the apps have
@@ -40,13 +41,13 @@ func hideInEntry(a *result.App, secrets mask.Contents) {
 			risks[i].Paths = nil
 			risks[i].Detail = secrets.HideTokens(r.Detail)
 			risks[i].Reason = secrets.HideTokens(r.Reason)
-			risks[i].Next = secrets.HideTokens(r.Next)
+			risks[i].Next = r.Next.Map(secrets.HideTokens)
 			risks[i].Condition = secrets.HideTokens(r.Condition)
 		}
 	}
 	hideInRisks(a.Risks)
 	// A command with a mask cannot be typed, and the steps of an app work only together.
-	dropsSteps := slices.ContainsFunc(a.Steps(), secrets.HasToken)
+	dropsSteps := slices.ContainsFunc(a.Steps(), func(step finding.Advice) bool { return secrets.HasToken(step.String()) })
 	if dropsSteps {
 		a.RetryStep = ""
 	}
@@ -63,6 +64,6 @@ func hideInEntry(a *result.App, secrets mask.Contents) {
 		f.App = secrets.HideTokens(f.App)
 		f.Path = secrets.HideTokens(f.Path)
 		f.Message = secrets.HideInMessage(f.Message)
-		f.Next = secrets.HideTokens(f.Next)
+		f.Next = f.Next.Map(secrets.HideTokens)
 	}
 }

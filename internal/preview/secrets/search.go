@@ -166,7 +166,7 @@ func addRelations(shown *marker.Shown, synced syncrisk.Assessment) {
 	addRisks := func(subject string, risks []syncrisk.Risk) {
 		for _, r := range risks {
 			if r.Paths != nil {
-				shown.AddName(phrase.Join(" ", subject, r.Reason, r.Next, r.Condition, r.Paths[0].String()))
+				shown.AddName(phrase.Join(" ", subject, r.Reason, r.Next.String(), r.Condition, r.Paths[0].String()))
 			}
 		}
 	}
@@ -180,7 +180,7 @@ func addRelations(shown *marker.Shown, synced syncrisk.Assessment) {
 		}
 	}
 	for _, note := range synced.Notes {
-		shown.AddName(phrase.Join(" ", note.Message, note.Next, note.At.String()))
+		shown.AddName(phrase.Join(" ", note.Message, note.Next.String(), note.At.String()))
 	}
 }
 

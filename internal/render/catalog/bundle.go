@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -176,7 +177,7 @@ func (l *loaded) readManaged(w bundleJSON) (err error) {
 		return fmt.Errorf("more than %d apps", maxApps)
 	}
 	if l.config, err = config.Parse(layout.ConfigFile, []byte(w.Config)); err != nil {
-		return errors.New("invalid " + layout.ConfigFile + "; run kubectl apl validate")
+		return finding.Errorf("invalid .apl.yaml; run %s", finding.Command("kubectl apl validate"))
 	}
 	l.managed = make(map[app.ID]*values.Document, len(w.Managed))
 	count := 0
@@ -193,7 +194,7 @@ func (l *loaded) readManaged(w bundleJSON) (err error) {
 		}
 		doc, err := values.Parse(layout.ManagedFile(id), []byte(a.Text))
 		if err != nil {
-			return fmt.Errorf("invalid managed values for %s; run kubectl apl validate", id)
+			return finding.Errorf("invalid managed values for %s; run %s", id, finding.Command("kubectl apl validate"))
 		}
 		l.managed[id] = doc
 	}

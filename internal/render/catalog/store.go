@@ -10,6 +10,8 @@ import (
 	"sync/atomic"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // errNewer marks a ConfigMap written by a newer kubectl apl.
@@ -19,7 +21,7 @@ var errNewer = errors.New("the format is newer than this program")
 type Problem struct {
 	ConfigMap string // the ConfigMap's name
 	Message   string // never contains values
-	Next      string
+	Next      finding.Advice
 }
 
 // Store builds a Catalog from the ConfigMaps of a namespace as they are added, changed and deleted. It is safe for
@@ -197,7 +199,7 @@ func (s *Store) publish() {
 func (s *Store) Problems() []Problem {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	const again = "run kubectl apl schema publish again"
+	again := "run " + finding.Command("kubectl apl schema publish") + " again"
 	var out []Problem
 	reported := map[string]bool{} // bundles for which an invalid part was already reported
 	for name, o := range s.objects {

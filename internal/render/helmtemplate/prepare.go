@@ -27,7 +27,7 @@ const (
 // The warning names a schema that it could not apply, and the next step.
 // The error wraps chart.ErrRender, and never quotes a value.
 func (in Input) Prepare() (r chart.Rendering, warning string, err error) {
-	r, err = in.Checked(func(f finding.Finding) { warning = f.Message + "; " + f.Next })
+	r, err = in.Checked(func(f finding.Finding) { warning = (finding.Prose(f.Message+"; ") + f.Next).String() })
 	return r, warning, err
 }
 
@@ -49,7 +49,7 @@ func (in Input) Checked(warn func(finding.Finding)) (chart.Rendering, error) {
 		f := finding.Finding{Rule: "schema-unchecked", Severity: finding.Warning,
 			Message: "the values are not validated: " + report.Errors[0].Error(), Next: report.Errors[0].Next}
 		if in.Schemas == nil { // the command has no --schema-dir
-			f.Next = "validate them with kubectl apl validate --schema-dir DIR"
+			f.Next = "validate them with " + finding.Command("kubectl apl validate --schema-dir DIR")
 		}
 		warn(f)
 	}

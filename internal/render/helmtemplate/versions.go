@@ -32,7 +32,7 @@ func KeysThatDiffer(at finding.Finding, c *chart.Chart, files []ValuesFile, dete
 		return nil
 	}
 	at.Rule, at.Severity = RuleHelmVersions, finding.Warning
-	at.Next = "before Argo CD moves to Helm 4, run kubectl apl diff --manifests --helm=4"
+	at.Next = "before Argo CD moves to Helm 4, run " + finding.Command("kubectl apl diff --manifests --helm=4")
 	for i, path := range values.Differences(with3, with4, maxKeys+1) {
 		f := at
 		if i == maxKeys {

@@ -34,7 +34,7 @@ type For helmversion.Major
 // Parse is like the function Parse, for this version of Helm.
 func (major For) Parse(name string, text []byte) (*values.Document, error) {
 	if f, encrypted := Encrypted(name, text); encrypted {
-		return nil, &values.Error{Name: name, Line: f.Line, Column: f.Column, Message: f.Message + "; " + f.Next}
+		return nil, &values.Error{Name: name, Line: f.Line, Column: f.Column, Message: (finding.Prose(f.Message+"; ") + f.Next).String()}
 	}
 	return helmversion.Major(major).Parse(name, text)
 }
@@ -103,7 +103,7 @@ func SameMeaning(a, b []byte) bool {
 // Managed parses the result of release.Managed.Read. If the document is nil, the finding gives the reason.
 func (major For) Managed(data []byte, name string, err error) (*values.Document, finding.Finding) {
 	const export = "export it again with helmfile write-values"
-	fail := func(rule, message, next string) (*values.Document, finding.Finding) {
+	fail := func(rule, message string, next finding.Advice) (*values.Document, finding.Finding) {
 		return nil, finding.Finding{Rule: rule, Severity: finding.Error, Message: message, Next: next}
 	}
 	switch problem, isProblem := errors.AsType[FindingError](err); {
@@ -128,7 +128,7 @@ func (major For) Managed(data []byte, name string, err error) (*values.Document,
 }
 
 // Unreadable converts an error of Parse to a finding, with the error's file and position.
-func Unreadable(err error, next string) finding.Finding {
+func Unreadable(err error, next finding.Advice) finding.Finding {
 	f := finding.Finding{Rule: ruleParse, Severity: finding.Error, Message: err.Error(), Next: next}
 	if at, ok := errors.AsType[*values.Error](err); ok {
 		f.File, f.Line, f.Column, f.Message = at.Name, at.Line, at.Column, at.Message

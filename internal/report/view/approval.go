@@ -15,7 +15,7 @@ import (
 // Approval returns a migration plan as a report for approvers. It has a preface for the owners of apps, then the steps and
 // how to undo them. The plan must be made with ListOverrides. dateLine is a sentence that says when the plan was made.
 // rollback is the command that takes back the plan's apps.
-func Approval(plan *migrate.Plan, cluster, dateLine, rollback string, isDryRun bool, runErr error) *report.Report {
+func Approval(plan *migrate.Plan, cluster, dateLine string, rollback finding.Advice, isDryRun bool, runErr error) *report.Report {
 	v := View{Wide: true}
 	r, warnings := v.planHead(plan, Move{})
 	r.Groups = slices.Insert(r.Groups, 0, approvalSteps(plan, rollback))
@@ -111,9 +111,11 @@ func request(plan *migrate.Plan, provenSame, mayChange int, dry bool, err error)
 
 // approvalSteps lists the steps of docs/guide/move.md, or of artifacts.md if the plan includes artifacts. It does not spell
 // the command of the move: almost every flag changes the plan, and some hold local paths or a login.
-func approvalSteps(plan *migrate.Plan, rollback string) report.Group {
+func approvalSteps(plan *migrate.Plan, rollback finding.Advice) report.Group {
 	g := report.Table("STEPS", "STEP", "WHAT HAPPENS", "THE WAY BACK")
-	step := func(name, effect, back string) { g.Row(fmt.Sprintf("%d. %s", len(g.Rows)+1, name), effect, back) }
+	step := func(name, effect string, back finding.Advice) {
+		g.Row(fmt.Sprintf("%d. %s", len(g.Rows)+1, name), effect, back.String())
+	}
 	const adopts = "Argo CD updates each Application in place to read its values from git."
 	if plan.Artifacts == nil {
 		step("Move: the same command that made this page, with --push --wait in place of --dry-run and -o",
@@ -124,11 +126,10 @@ func approvalSteps(plan *migrate.Plan, rollback string) report.Group {
 	}
 	step("Commit: the same command that made this page, without --dry-run and -o",
 		"The files are committed to your clone, and the Applications are backed up. The cluster is not touched.", "Drop the commit.")
-	step("Pause apl-operator", "It stops rewriting the Applications.", argocd.ResumeOperator)
+	step("Pause apl-operator", "It stops rewriting the Applications.", argocd.ResumeOperator())
 	step("Hold: kubectl apl migrate --artifacts --hold", "The -artifacts Applications stop syncing.",
 		"Drop the commit, and resume apl-operator: it turns their auto-sync on again.")
-	step("Push: git push, then kubectl apl bootstrap", adopts, "Do not revert the commit: Argo CD would prune its objects. "+
-		"Finish the next step, then run kubectl apl rollback -f BACKUP --push.")
+	step("Push: git push, then kubectl apl bootstrap", adopts, "Do not revert the commit: Argo CD would prune its objects. Finish the next step, then run kubectl apl rollback -f BACKUP --push.")
 	step("Hand over the objects: kubectl apl migrate --artifacts", "The objects are synced from git. The "+
 		"-artifacts Applications are deleted, their objects stay.", "No command undoes this; rollback covers apps only.")
 	step("Resume apl-operator", "Only once the platform's version no longer creates -artifacts Applications.",

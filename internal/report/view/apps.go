@@ -21,7 +21,7 @@ import (
 // Apps lists the apps of a values repo. The width is that of the terminal, or 0.
 func (v View) Apps(list *applist.List, width int) *report.Report {
 	if len(list.Items)+len(list.AddOns) == 0 {
-		return &report.Report{Verdict: "The values repo has no apps yet.", Next: []string{"kubectl apl migrate --dry-run"}}
+		return &report.Report{Verdict: "The values repo has no apps yet.", Next: []finding.Advice{finding.Command("kubectl apl migrate --dry-run")}}
 	}
 	overridden, urgent := 0, 0
 	for _, a := range list.Items {
@@ -45,9 +45,9 @@ func (v View) Apps(list *applist.List, width int) *report.Report {
 		r.Add(addOns)
 		r.Add(v.sourceProblems(list.AddOns))
 	}
-	r.Next = []string{"kubectl apl values APP --search TEXT"}
+	r.Next = []finding.Advice{finding.Command("kubectl apl values APP --search TEXT")}
 	if urgent > 0 {
-		r.Next = []string{"kubectl apl get --overrides"}
+		r.Next = []finding.Advice{finding.Command("kubectl apl get --overrides")}
 	}
 	return r
 }
@@ -152,9 +152,9 @@ func (v View) App(a applist.App) *report.Report {
 		}
 	}
 	r := newReport(phrase.Join(" ", verdict, attention(a.NeedAttention)), a.Findings, facts, files, report.Group{Title: "OVERRIDES", Lines: v.first(a.Overrides, maxRows)})
-	r.Next = []string{"kubectl apl values " + a.App, "kubectl apl history " + a.App}
+	r.Next = []finding.Advice{finding.Command("kubectl apl values", a.App), finding.Command("kubectl apl history", a.App)}
 	if a.NeedAttention > 0 {
-		r.Next = []string{"kubectl apl get --overrides " + a.App}
+		r.Next = []finding.Advice{finding.Command("kubectl apl get --overrides", a.App)}
 	}
 	return r
 }

@@ -69,7 +69,7 @@ func (View) Handoff(plan *handoff.Plan) *report.Report {
 	}
 	r := newReport(actionVerdict(plan.Component, plan.Reason, plan.Findings), plan.Findings, field)
 	if plan.Action == handoff.Patch {
-		r.Undo = []string{cmp.Or(plan.Inverse.Command, "a real run saves the undo patch in "+plan.Inverse.File)}
+		r.Undo = []finding.Advice{cmp.Or(plan.Inverse.Command, finding.Prose("a real run saves the undo patch in "+plan.Inverse.File))}
 		if plan.Inverse.Secret {
 			r.Undo = append(r.Undo, "the patch file holds secrets; keep it private")
 		}

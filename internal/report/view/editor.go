@@ -17,10 +17,10 @@ func (View) Editor(result *ideschema.Result) *report.Report {
 	if result.VSCode {
 		r := newReport(verdict, result.Findings)
 		r.Outcome = ideschema.VSCodeSettings + " names them."
-		r.Next = []string{"open the values repo in VS Code, with Red Hat's YAML extension"}
+		r.Next = []finding.Advice{"open the values repo in VS Code, with Red Hat's YAML extension"}
 		return r
 	}
 	r := newReport(verdict, result.Findings, report.Group{Diff: strings.Split(string(setting), "\n")})
-	r.Next = []string{"add --vscode, or give this setting to your LSP client; then open the values repo as the workspace"}
+	r.Next = []finding.Advice{"add --vscode, or give this setting to your LSP client; then open the values repo as the workspace"}
 	return r
 }

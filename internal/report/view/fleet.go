@@ -45,6 +45,6 @@ func (v View) Fleet(fleet *move.Fleet) *report.Report {
 	}
 	r := newReport(tally(table.Rows, "cluster", func(row []string) string { return row[1] }), nil, table, notes)
 	r.Failed = len(waiting)+len(unread) > 0
-	r.Next = []string{slices.Concat(waiting, unread, unchecked, fleet.Clusters)[0].Next}
+	r.Next = []finding.Advice{slices.Concat(waiting, unread, unchecked, fleet.Clusters)[0].Next}
 	return r
 }

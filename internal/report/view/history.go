@@ -43,11 +43,11 @@ func (v View) Recent(recent *history.Recent) *report.Report {
 	for _, e := range recent.Entries {
 		g := report.Group{Title: commitTitle(e.Commit), Lines: []string{e.Subject, "Apps: " + v.list(e.Apps)}}
 		if e.Undo != "" {
-			g.Undo = []string{e.Undo}
+			g.Undo = []finding.Advice{e.Undo}
 		}
 		r.Groups = append(r.Groups, g)
 	}
-	r.Next = []string{"see the values: kubectl apl history " + recent.Entries[0].Apps[0]}
+	r.Next = []finding.Advice{"see the values: " + finding.Command("kubectl apl history", recent.Entries[0].Apps[0])}
 	return r
 }
 
@@ -80,7 +80,7 @@ func (v View) historyEntry(e history.Entry, listsAll bool) report.Group {
 	if len(e.Undo) > maxUndo && !listsAll {
 		e.Undo = "-o wide shows the long command, and --path KEY that for one key"
 	}
-	g.Undo = slices.DeleteFunc([]string{e.Undo, e.UndoNote}, func(text string) bool { return text == "" })
+	g.Undo = slices.DeleteFunc([]finding.Advice{e.Undo, finding.Prose(e.UndoNote)}, func(text finding.Advice) bool { return text == "" })
 	return g
 }
 
@@ -208,7 +208,7 @@ func (v View) Blame(b *history.Blame) *report.Report {
 	}
 	counted := tally(leaves, "value", func(l history.BlamedLeaf) string { return string(l.Origin.Layer) })
 	r := newReport(b.App+": showing "+counted, nil, table)
-	r.Next = []string{"kubectl apl history " + b.App + " --path KEY"}
+	r.Next = []finding.Advice{finding.Command("kubectl apl history", b.App, "--path", "KEY")}
 	return r
 }
 

@@ -39,7 +39,7 @@ func (v View) Keys(list *ideschema.KeyList) *report.Report {
 		groups = append(groups, g)
 	}
 	r := newReport(fmt.Sprintf("Found %s for %q in %s.", finding.Count(len(list.Keys), "key"), list.Search, where), list.Findings, groups...)
-	r.Next = []string{"kubectl apl values " + name + " --set KEY=VALUE"}
+	r.Next = []finding.Advice{finding.Command("kubectl apl values", name, "--set", "KEY=VALUE")}
 	r.Summary = v.notSearched(list.NotSearched)
 	return r
 }
@@ -61,17 +61,17 @@ func (v View) notSearched(leftOut []ideschema.LeftOut) string {
 }
 
 // stepsWithoutKeys returns the advice after a search that has found nothing.
-func stepsWithoutKeys(list *ideschema.KeyList) (steps []string) {
+func stepsWithoutKeys(list *ideschema.KeyList) (steps []finding.Advice) {
 	if list.Searched > 0 || len(list.NotSearched) == 0 {
 		steps = append(steps, "search for fewer words, or for a part of one")
 	}
 	for _, reason := range report.Distinct(list.NotSearched, func(app ideschema.LeftOut) string { return app.Reason }) {
 		switch reason {
 		case ideschema.NoChart:
-			steps = append(steps, "to find an image in any app, run: kubectl apl get --images",
-				"to find the line that sets a field, run: kubectl apl why KIND/NAME FIELD")
+			steps = append(steps, "to find an image in any app, run: "+finding.Command("kubectl apl get --images"),
+				"to find the line that sets a field, run: "+finding.Command("kubectl apl why KIND/NAME FIELD"))
 		case ideschema.NotLoaded:
-			steps = append(steps, "to see why a source does not load, run: kubectl apl validate")
+			steps = append(steps, "to see why a source does not load, run: "+finding.Command("kubectl apl validate"))
 		case ideschema.Assumed:
 			steps = append(steps, "to search a chart that no known Application deploys, name it as the app")
 		}

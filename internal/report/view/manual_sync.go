@@ -14,7 +14,7 @@ func isManualSync(f finding.Finding) bool { return f.Rule == syncrisk.RuleManual
 
 // manualSyncs returns one step for all changed apps that have no automated sync, or nothing. An owner comes first, because
 // its apps would otherwise sync with their old Applications.
-func (v View) manualSyncs(apps []result.App) []string {
+func (v View) manualSyncs(apps []result.App) []finding.Advice {
 	var names, commands []string
 	isOwner := func(a result.App) bool { // An edit's report leaves out the edited Applications.
 		return len(a.Objects) == 0 || slices.ContainsFunc(a.Objects, func(o result.Object) bool { return o.Kind == argocd.Kind })
@@ -22,11 +22,11 @@ func (v View) manualSyncs(apps []result.App) []string {
 	for _, a := range slices.Concat(group.Where(apps, isOwner), slices.DeleteFunc(slices.Clone(apps), isOwner)) {
 		if i := slices.IndexFunc(a.Findings, isManualSync); i >= 0 {
 			names = append(names, a.Name)
-			commands = append(commands, a.Findings[i].Next)
+			commands = append(commands, a.Findings[i].Next.String())
 		}
 	}
 	if names == nil {
 		return nil
 	}
-	return []string{"once it is pushed, sync " + v.list(names) + " by hand: " + syncrisk.SyncCommand(commands...)}
+	return []finding.Advice{finding.Advicef("once it is pushed, sync %s by hand: %s", v.list(names), syncrisk.SyncCommand(commands...))}
 }

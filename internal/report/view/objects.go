@@ -29,11 +29,11 @@ func missedObjects(c *appedit.ObjectChange) string {
 }
 
 // stepsAfterMiss returns advice for an edit that was not made because some of its fields cannot be changed.
-func stepsAfterMiss(c *appedit.ObjectChange) (steps []string) {
+func stepsAfterMiss(c *appedit.ObjectChange) (steps []finding.Advice) {
 	if len(c.Changed) > 0 {
-		steps = append(steps, "add --keep-going to change "+finding.Count(len(c.Changed), "other object"))
+		steps = append(steps, finding.Prose("add --keep-going to change "+finding.Count(len(c.Changed), "other object")))
 	}
-	next := report.Distinct(c.Missed, func(m appedit.MissedField) string { return m.Next })
+	next := report.Distinct(c.Missed, func(m appedit.MissedField) finding.Advice { return m.Next })
 	return append(steps, next[:min(len(next), fewNames)]...)
 }
 
@@ -140,7 +140,7 @@ func (v View) FieldOrigin(o *objects.FieldOrigin) *report.Report {
 // fieldKey describes one values key that sets the given field of an object, or could set it: the key's value, its
 // origin and its last commit.
 func (v View) fieldKey(key objects.FieldKey, field string) report.Group {
-	g := report.Group{Title: key.Key + ": " + v.value(key.Value), Commands: []string{key.Command}}
+	g := report.Group{Title: key.Key + ": " + v.value(key.Value), Commands: []finding.Advice{key.Command}}
 	if !key.Set {
 		g.Title = key.Key + " is empty, and would set it"
 	}

@@ -17,7 +17,7 @@ import (
 // the table, and advice for the other overrides comes after it.
 func (v View) Overrides(list *appedit.OverrideList) *report.Report {
 	if len(list.Items) == 0 && len(list.Findings) == 0 {
-		return &report.Report{Verdict: "No overrides.", Next: []string{"kubectl apl values APP --search TEXT"}}
+		return &report.Report{Verdict: "No overrides.", Next: []finding.Advice{finding.Command("kubectl apl values APP --search TEXT")}}
 	}
 	urgent := group.Where(list.Items, func(o appedit.ListedOverride) bool { return o.NeedsAttention })
 	notes := group.Where(list.Items, func(o appedit.ListedOverride) bool { return !o.NeedsAttention && o.Next != "" })
@@ -76,7 +76,7 @@ func reasonOf(c history.Commit, app string) string {
 // fix, such as a missing chart, share an entry.
 func (v View) answers(title string, items []appedit.ListedOverride) report.Group {
 	g := report.Group{Title: title}
-	for _, same := range group.By(items, func(o appedit.ListedOverride) string { return o.Why + o.Next }) {
+	for _, same := range group.By(items, func(o appedit.ListedOverride) finding.Advice { return finding.Prose(o.Why) + o.Next }) {
 		names := report.Distinct(same, func(o appedit.ListedOverride) string { return o.App + " " + o.Path })
 		g.Answers = append(g.Answers, report.Answer{Problem: v.list(names) + ": " + same[0].Why, Fix: same[0].Next})
 	}

@@ -88,7 +88,7 @@ func (v View) risksByKind(apps []result.App) map[syncrisk.RiskKind][]risk {
 			if r.Reason != "" {
 				name = declaredKind(a) + " " + cmp.Or(a.Application, a.Name)
 			}
-			found[r.Kind] = append(found[r.Kind], risk{a.Name, name, phrase.Join(", ", r.Detail, r.Condition), phrase.Join("; ", r.Reason, r.Next)})
+			found[r.Kind] = append(found[r.Kind], risk{a.Name, name, phrase.Join(", ", r.Detail, r.Condition), phrase.Join("; ", r.Reason, r.Next.String())})
 		}
 		for _, o := range a.Objects {
 			for _, r := range o.Risks {
@@ -96,7 +96,7 @@ func (v View) risksByKind(apps []result.App) map[syncrisk.RiskKind][]risk {
 					r.Condition = strings.TrimLeft(strings.TrimPrefix(r.Condition, result.IfDeployed), ", ")
 				}
 				detail := phrase.Join("; ", r.Detail, r.Condition)
-				found[r.Kind] = append(found[r.Kind], risk{a.Name, shortName(o, r.Kind), detail, phrase.Join("; ", r.Reason, r.Next)})
+				found[r.Kind] = append(found[r.Kind], risk{a.Name, shortName(o, r.Kind), detail, phrase.Join("; ", r.Reason, r.Next.String())})
 			}
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // StepsAfterRollback lists the commands that let apps sync whose immutable fields a rollback has changed.
@@ -29,7 +30,7 @@ func replacementSteps(apps []result.App, when, instruction string) (groups []rep
 		steps.Line("Argo CD cannot sync %s until the StatefulSet is replaced. Its pods keep running meanwhile, and keep their PVCs.", a.Name)
 		steps.Line("A PVC can only grow, and only if its StorageClass has allowVolumeExpansion.")
 		steps.Line("%s, and stop if one fails. The first waits for Argo CD, and those after the deletion check the new object.", instruction)
-		failed := report.Group{Title: "IF A CHECK FAILS", Commands: []string{a.RetryStep}}
+		failed := report.Group{Title: "IF A CHECK FAILS", Commands: []finding.Advice{a.RetryStep}}
 		failed.Line("If the StatefulSet has the old size, run the commands again.")
 		failed.Line("If it is missing, Argo CD has given up after its last retry. Make it try again, and repeat the checks:")
 		groups = append(groups, steps, failed)

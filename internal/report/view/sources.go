@@ -31,9 +31,9 @@ func (v View) Sources(list *argoapps.List, width int) *report.Report {
 	}
 	all := slices.Concat(list.Items, list.Assumed)
 	r.Add(v.sourceProblems(all))
-	r.Next = []string{"kubectl apl get --workloads"}
+	r.Next = []finding.Advice{finding.Command("kubectl apl get --workloads")}
 	if slices.ContainsFunc(all, func(a argoapps.Listed) bool { return a.HasValues }) {
-		r.Next = []string{"kubectl apl values APP --search TEXT"}
+		r.Next = []finding.Advice{finding.Command("kubectl apl values APP --search TEXT")}
 	}
 	return r
 }

@@ -1,7 +1,7 @@
 package view
 
 import (
-	"fmt"
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,9 +16,9 @@ import (
 // Status reports each app's migration stage and, if the app needs action, the reason.
 func (v View) Status(s *status.Report) *report.Report {
 	waiting := slices.DeleteFunc(slices.Clone(s.Apps), func(a status.App) bool { return !a.Waits })
-	var pull []string
+	var pull []finding.Advice
 	if i := slices.IndexFunc(waiting, func(a status.App) bool { return a.NeedsPull }); i >= 0 {
-		pull = []string{waiting[i].Next}
+		pull = []finding.Advice{waiting[i].Next}
 	}
 	findings := s.Waiting - len(waiting)
 	waiting = slices.DeleteFunc(waiting, func(a status.App) bool { return a.NeedsPull })
@@ -47,26 +47,27 @@ func (v View) Status(s *status.Report) *report.Report {
 	r.Failed = s.Waiting > 0
 	r.Next = slices.Concat(pull, v.nextSteps(waiting))
 	if more := len(r.Next) - maxRows; more > 0 && !v.Wide {
-		r.Next = append(r.Next[:maxRows], fmt.Sprintf("and %d more (-o wide lists them)", more))
+		r.Next = append(r.Next[:maxRows], finding.Advicef("and %d more (-o wide lists them)", more))
 	}
 	if !slices.ContainsFunc(s.Apps, func(a status.App) bool { return a.Stage != status.Inline }) {
-		r.Next = append(r.Next, "plan the move: kubectl apl migrate --help")
+		r.Next = append(r.Next, "plan the move: "+finding.Command("kubectl apl migrate --help"))
 	}
 	if needsController(s) {
-		r.Next = append(r.Next, "kubectl apl controller manifests --image IMAGE | kubectl apply -f -")
+		r.Next = append(r.Next, finding.Command("kubectl apl controller manifests --image IMAGE")+" | "+
+			finding.Command("kubectl apply -f -"))
 	}
 	return r
 }
 
 // nextSteps returns each step once. Of several, each names its apps.
-func (v View) nextSteps(waiting []status.App) (steps []string) {
+func (v View) nextSteps(waiting []status.App) (steps []finding.Advice) {
 	waiting = slices.DeleteFunc(slices.Clone(waiting), func(a status.App) bool { return a.Next == "" })
-	groups := group.By(waiting, func(a status.App) string { return a.Next })
+	groups := group.By(waiting, func(a status.App) finding.Advice { return a.Next })
 	for _, same := range groups {
 		step, names := same[0].Next, []string{same[0].App, "app/" + same[0].App, same[0].Application}
-		namesApp := slices.ContainsFunc(strings.Fields(step), func(word string) bool { return slices.Contains(names, word) })
+		namesApp := slices.ContainsFunc(strings.Fields(step.String()), func(word string) bool { return slices.Contains(names, word) })
 		if len(groups) > 1 && !namesApp {
-			step = "for " + v.list(report.Distinct(same, func(a status.App) string { return a.App })) + ": " + step
+			step = finding.Prose("for "+v.list(report.Distinct(same, func(a status.App) string { return a.App }))+": ") + step
 		}
 		steps = append(steps, step)
 	}
@@ -88,9 +89,12 @@ func (v View) Stages(apps []status.App) report.Group {
 	for _, a := range apps {
 		row := []string{
 			a.App, phrase.Join(" by ", string(a.Stage), a.RevertedBy), count(a.Managed) + "/" + count(a.Custom),
-			count(a.Drift), orDash(a.Sync), orDash(a.Health), orDash(a.Why), orDash(a.Next),
+			count(a.Drift), orDash(a.Sync), orDash(a.Health), orDash(a.Why), orDash(a.Next.String()),
 		}
 		table.Row(row[:len(table.Header)]...)
+		if v.Wide {
+			table.RowAdvice = append(table.RowAdvice, cmp.Or(a.Next, "-"))
+		}
 	}
 	return table
 }

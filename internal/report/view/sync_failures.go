@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // syncFailure is a reason why an app cannot sync its inline values, with the way out.
@@ -16,7 +17,7 @@ type syncFailure struct{ cause, next string }
 
 // FailuresAfterRollback returns a sentence that says why some apps cannot sync their inline values, and what each needs.
 // It returns "" if no sync is certain to fail. The effect can be nil.
-func FailuresAfterRollback(effect *result.Report) (sentence string, next []string) {
+func FailuresAfterRollback(effect *result.Report) (sentence string, next []finding.Advice) {
 	if effect == nil {
 		return "", nil
 	}
@@ -24,7 +25,7 @@ func FailuresAfterRollback(effect *result.Report) (sentence string, next []strin
 	for _, a := range effect.Apps {
 		for _, failure := range syncFailures(a) {
 			all = append(all, failure)
-			next = append(next, "for "+a.Name+": "+failure.next)
+			next = append(next, finding.Prose("for "+a.Name+": "+failure.next))
 		}
 	}
 	if all == nil {

@@ -167,7 +167,7 @@ func (v View) chartSource(message string) string {
 func (v View) unreadKeys(edits *appedit.Edits) []report.Group {
 	alone := report.Group{Title: "LEFT ALONE"}
 	for _, key := range edits.LeftAlone {
-		alone.Row(key.App, phrase.Join("; ", "the chart does not read "+key.Path, key.Next))
+		alone.Row(key.App, phrase.Join("; ", "the chart does not read "+key.Path, key.Next.String()))
 	}
 	groups := []report.Group{alone}
 	for _, a := range edits.Apps {

@@ -103,7 +103,7 @@ func (v View) editedFields(o result.Object) (lines []string) {
 func fateOf(o result.Object) string {
 	var fates []string
 	for _, r := range o.Risks {
-		details := phrase.Join("; ", r.Detail, r.Condition, r.Reason, r.Next)
+		details := phrase.Join("; ", r.Detail, r.Condition, r.Reason, r.Next.String())
 		switch r.Kind {
 		case syncrisk.Restart:
 			fates = append(fates, phrase.Join(": ", "restarts", details))

@@ -2,7 +2,6 @@ package valuesedit
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
@@ -88,8 +87,8 @@ func (e *editor) withPlatformChanges(ctx context.Context, before overridestate.A
 	case len(m.Conflicts) == 0: // Repeat the user's edit on the up-to-date override.
 		value, conflicts := treediff.Apply(treediff.Diff(old, edited), m.Value)
 		if len(conflicts) > 0 {
-			const format = "the override of %s lacks a change of the platform at the edited place; first run kubectl apl values %s --follow %s --write"
-			return nil, false, fmt.Errorf(format, e.name(key), before.ID, finding.ShellQuote(e.name(key)))
+			return nil, false, finding.Errorf("the override of %s lacks a change of the platform at the edited place; first run %s",
+				e.name(key), finding.Command("kubectl apl values", before.ID.String(), "--follow", e.name(key), "--write"))
 		}
 		return value, true, nil
 	}

@@ -29,7 +29,8 @@ func (e *editor) currentApp() (overridestate.App, error) {
 func (e *editor) overridesUnder(a overridestate.App, flag string, path values.Path) ([]values.Leaf, error) {
 	value, found := values.Lookup(a.Custom.Values, path)
 	if !found {
-		return nil, fmt.Errorf("%s %s: %w; kubectl apl get --overrides %s lists its keys", flag, path, ErrNotSet, a.ID)
+		return nil, finding.Errorf("%s %s: %w; %s lists its keys",
+			flag, path, ErrNotSet, finding.Command("kubectl apl get --overrides", a.ID.String()))
 	}
 	return values.Leaves(value, path), nil
 }
@@ -75,11 +76,11 @@ func (e *editor) rebase(ctx context.Context, a overridestate.App, key values.Pat
 
 // errMergeByHand describes the first conflict that only a person can resolve. There must be one.
 func (e *editor) errMergeByHand(a overridestate.App, key values.Path, conflicts []treediff.Conflict) error {
-	const format = "the override cannot follow, because %s; merge both by hand with kubectl apl edit %s --path %s"
 	needsPerson := func(c treediff.Conflict) bool { return !c.Cause.Decidable() }
 	first := conflicts[slices.IndexFunc(conflicts, needsPerson)]
 	description := overridestate.DescribeConflict(key, first, e.detector.MaskPath)
-	return fmt.Errorf(format, description, a.ID, finding.ShellQuote(e.name(key)))
+	return finding.Errorf("the override cannot follow, because %s; merge both by hand with %s",
+		description, finding.Command("kubectl apl edit", a.ID.String(), "--path", e.name(key)))
 }
 
 func errWithoutHistory(key values.Path, cause error) error {
@@ -253,7 +254,7 @@ func (e *editor) afterSet(oldText []byte, keys []values.Path, assignments []valu
 func (e *editor) noteNewOverride(key values.Path, assignments []values.Assignment) {
 	if overridestate.IsMergeable(values.At(e.managed.Values, key)) {
 		e.note(finding.Info, RuleCopied, key, "the override replaces the whole value, so the platform's later changes of it do not arrive",
-			"add --follow "+finding.ShellQuote(e.name(key))+", or change a list with --append, --remove or a path by identity")
+			finding.Prose("add --follow "+finding.ShellQuote(e.name(key))+", or change a list with --append, --remove or a path by identity"))
 		return
 	}
 	setsItem := slices.ContainsFunc(assignments, mayHaveIndex)
@@ -262,7 +263,7 @@ func (e *editor) noteNewOverride(key values.Path, assignments []values.Assignmen
 	}
 }
 
-func (e *editor) note(severity finding.Severity, rule string, key values.Path, message, next string) {
+func (e *editor) note(severity finding.Severity, rule string, key values.Path, message string, next finding.Advice) {
 	e.Findings = append(e.Findings, finding.Finding{
 		Rule: rule, Severity: severity, App: e.App.ID.String(), File: e.file, Path: e.name(key), Message: message, Next: next,
 	})

@@ -100,7 +100,7 @@ func (e *editor) moveEdits(ctx context.Context, before overridestate.App, from, 
 	value, fits := before.Replay(ctx, from, managed)
 	if platformHasOldKeyOnly || !fits {
 		e.note(finding.Warning, RuleCopied, to, "the override stops following, because its edits do not fit the managed value of the new key",
-			"once the platform sets that key, check the override and use --follow "+finding.ShellQuote(e.name(to)))
+			finding.Prose("once the platform sets that key, check the override and use --follow "+finding.ShellQuote(e.name(to))))
 		return nil
 	}
 	e.Choices = e.Choices.WithMirrorsOf(from, to)

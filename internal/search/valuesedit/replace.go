@@ -2,7 +2,6 @@ package valuesedit
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
@@ -114,8 +113,8 @@ func (e *editor) requireCurrent(ctx context.Context, a overridestate.App, key va
 		return err
 	}
 	if len(conflicts) > 0 || !values.Equal(current, override) {
-		const format = "the override of %s hides a change of the platform; first run kubectl apl values %s --follow %s --write, or --keep"
-		return fmt.Errorf(format, key, a.ID, finding.ShellQuote(key.String()))
+		return finding.Errorf("the override of %s hides a change of the platform; first run %s, or --keep",
+			key, finding.Command("kubectl apl values", a.ID.String(), "--follow", key.String(), "--write"))
 	}
 	return nil
 }

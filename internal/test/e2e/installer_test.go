@@ -223,18 +223,18 @@ func (u *unattended) removeWithWait() {
 // removeWithPush leaves some fields to the step that the push prints. The wait of another edit does not touch them.
 func (u *unattended) removeWithPush() {
 	const variable = "spec.template.spec.containers[name=main].env[name=TRACING]"
-	u.check(contains(u.inClone("set env deployment/worker -n blog TRACING- --push"), move.HandOverCommand))
-	u.check(contains(u.inClone("values blog/web --remove logins.chat --push"), move.HandOverCommand))
+	u.check(contains(u.inClone("set env deployment/worker -n blog TRACING- --push"), move.HandOverCommand().String()))
+	u.check(contains(u.inClone("values blog/web --remove logins.chat --push"), move.HandOverCommand().String()))
 	u.inClone("values blog/web --set config.theme=light --push --wait")
 	u.fieldsAre("blog", asInstalled)
 	status := u.inClone("status || echo exit $?")
-	u.check(errors.Join(contains(status, variable+" of Deployment.apps blog/worker"), contains(status, move.HandOverCommand), contains(status, "exit 1")))
+	u.check(errors.Join(contains(status, variable+" of Deployment.apps blog/worker"), contains(status, move.HandOverCommand().String()), contains(status, "exit 1")))
 
 	u.inClone("set env deployment/worker -n blog --from-secret LEVEL=web/mail --push")
 	u.eventually(func() error {
 		return contains(field(u.app("blog-web"), "status", "conditions")+u.apl("status"), "may not be specified when `value` is not empty")
 	})
-	u.inClone(strings.TrimPrefix(move.HandOverCommand, "kubectl apl "))
+	u.inClone(strings.TrimPrefix(move.HandOverCommand().String(), "kubectl apl "))
 	u.fieldsAre("blog", "limits: cpu memory; config: oidc theme; secret: generated mail; env: LEVEL")
 	u.check(contains(fmt.Sprint(u.objectsIn("blog")["Deployment worker"]["spec"]), "secretKeyRef"))
 	u.inClone("status")
@@ -291,8 +291,8 @@ func (u *unattended) finishSecrets() {
 	u.eventually(func() error {
 		return isGone(u.Client.CoreV1().ConfigMaps("shop").Get(u.t.Context(), "banner", metav1.GetOptions{}))
 	})
-	u.aplSays("status", 1, "data.chat of Secret shop/web", move.HandOverCommand)
-	u.inClone(strings.TrimPrefix(move.HandOverCommand, "kubectl apl "))
+	u.aplSays("status", 1, "data.chat of Secret shop/web", move.HandOverCommand().String())
+	u.inClone(strings.TrimPrefix(move.HandOverCommand().String(), "kubectl apl "))
 	u.fieldsAre("shop", afterRemoval)
 	u.fieldsAre("blog", afterRemoval)
 	u.aplSays("status", 0)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -21,7 +22,9 @@ const (
 )
 
 // TakeBack is the command after which the objects of these apps can move to one file each.
-const TakeBack = "kubectl apl rollback --artifacts --push"
+func TakeBack() finding.Advice {
+	return finding.Command("kubectl apl rollback --artifacts --push")
+}
 
 // Named reports whether an app has the name of an -artifacts release. Where the chart is known, release.Release tells
 // more exactly.

@@ -32,7 +32,7 @@ func UnknownApps(c *config.Config, registry *release.Registry, others ...app.ID)
 		f := finding.Finding{Rule: scan.RuleUnused, Severity: finding.Warning, File: layout.ConfigFile, Line: line, Column: column,
 			Message: fmt.Sprintf("app %s not found, so the entry has no effect", id), Next: "correct or remove it"}
 		if i := slices.IndexFunc(known, func(k app.ID) bool { return nearMiss(id, k) }); i >= 0 {
-			f.Next = fmt.Sprintf("did you mean %s?", known[i])
+			f.Next = finding.Advicef("did you mean %s?", known[i])
 		} else if registry == nil {
 			return
 		}

@@ -15,6 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -129,7 +130,7 @@ func (r Repo) application(a *App) error {
 	if missing {
 		return nil
 	}
-	return fmt.Errorf("%s: no Application found for app %s; run kubectl apl validate", file, a.ID)
+	return finding.Errorf("%s: no Application found for app %s; run %s", file, a.ID, finding.Command("kubectl apl validate"))
 }
 
 // renamed looks for an app's Application in case its file was renamed: Argo CD reads the whole folder, so any file name

@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -63,7 +64,8 @@ func Set(a inventory.App, file string, text []byte, assignments []values.Assignm
 		a.Custom = &values.Document{Values: want}
 		isReached := values.Equal(a.User(), next.Values)
 		if !isReached && len(differences) == maxSet {
-			return nil, fmt.Errorf("the edit sets more than %d values; write them to the custom file with kubectl apl edit", maxSet)
+			return nil, finding.Errorf("the edit sets more than %d values; write them to the custom file with %s",
+				maxSet, finding.Command("kubectl apl edit"))
 		}
 		if !isReached {
 			return nil, fmt.Errorf("%s: %w: set each unwanted key to null", out.Paths[0], ErrNotAbove)

@@ -121,8 +121,9 @@ func (g Guard) CheckRendered(ctx context.Context, u Update, places []values.Path
 }
 
 // AdviceForExcepted returns the next step for a finding of Rule in an update of the platform.
-func AdviceForExcepted(id app.ID) string {
-	return "use a reference in the platform's values, or commit the new value in plaintext: kubectl apl reconcile --accept-secrets=" + id.String()
+func AdviceForExcepted(id app.ID) finding.Advice {
+	return "use a reference in the platform's values, or commit the new value in plaintext: " +
+		finding.Command("kubectl apl reconcile", "--accept-secrets="+id.String())
 }
 
 func (r *GuardResult) addChanged(u Update, s found) {

@@ -40,7 +40,7 @@ func (e *Error) Error() string {
 	lines := make([]string, 0, len(e.Findings))
 	for _, f := range e.Findings {
 		where := values.Error{Name: f.File, Line: f.Line, Column: f.Column, Message: f.Message}
-		lines = append(lines, where.Error()+"; "+f.Next)
+		lines = append(lines, (finding.Prose(where.Error()+"; ") + f.Next).String())
 	}
 	return strings.Join(lines, "\n")
 }
@@ -67,14 +67,14 @@ type reader struct {
 	findings []finding.Finding
 }
 
-func (r *reader) add(rule string, path values.Path, message, next string) {
+func (r *reader) add(rule string, path values.Path, message string, next finding.Advice) {
 	line, column := r.doc.Position(path)
 	r.findings = append(r.findings, finding.Finding{Rule: rule, Severity: finding.Error, File: r.doc.Name,
 		Line: line, Column: column, Path: path.String(), Message: message, Next: next})
 }
 
 // addWithoutPath adds a finding for an unknown key. It omits the path, because the key could be a secret.
-func (r *reader) addWithoutPath(rule string, path values.Path, message, next string) {
+func (r *reader) addWithoutPath(rule string, path values.Path, message string, next finding.Advice) {
 	r.add(rule, path, message, next)
 	r.findings[len(r.findings)-1].Path = ""
 }

@@ -112,10 +112,11 @@ func (p *planner) rawFindings(e *envelope, at values.Path, list []Raw) []finding
 	case has(rawvalues.ManagedOnly):
 		f.Severity = finding.Error
 		f.Message = "some overrides are only in the managed file; the next reconcile would drop them"
-		f.Next = "copy them to " + list[0].File + " and commit"
+		f.Next = finding.Prose("copy them to " + list[0].File + " and commit")
 	case has(RawPending):
 		f.Message = layout.AppsFile + " cannot hold these values, and " + list[0].File + " does not have them yet"
-		f.Next = "migrate the release before the platform reads " + layout.AppsFile + ": kubectl apl migrate " + list[0].App
+		f.Next = "migrate the release before the platform reads " + layout.AppsFile + ": " +
+			finding.Command("kubectl apl migrate", list[0].App)
 	case has(RawUnknown):
 		f.Message = "no release named " + e.name + "; cannot tell whether these values apply"
 		f.Next = "pass --releases, or check which release uses these values"

@@ -16,8 +16,8 @@ func (p *planner) checkExceptions() error {
 	var problems []error
 	for _, e := range p.in.Exceptions {
 		if !p.in.Secrets.Knows(e.Rule) {
-			problems = append(problems, fmt.Errorf("%s:%d:%d: unknown rule %q; list the rules with kubectl apl explain",
-				layout.ConfigFile, e.Line, e.Column, e.Rule))
+			problems = append(problems, finding.Errorf("%s:%d:%d: unknown rule %q; list the rules with %s",
+				layout.ConfigFile, e.Line, e.Column, e.Rule, finding.Command("kubectl apl explain")))
 		}
 	}
 	return errors.Join(problems...)
@@ -46,7 +46,7 @@ func (p *planner) scan(data []byte) error {
 			continue
 		}
 		if f.Severity == finding.Error {
-			f.Next = strings.Replace(f.Next, "accept the place under secrets:", "accept the place, with file: "+layout.AppsFile+", under secrets:", 1)
+			f.Next = finding.Prose(strings.Replace(f.Next.String(), "accept the place under secrets:", "accept the place, with file: "+layout.AppsFile+", under secrets:", 1))
 		}
 		p.plan.Findings = append(p.plan.Findings, f)
 	}

@@ -167,7 +167,7 @@ func (p *planner) checkMissingEnvelopes(current []byte) bool {
 	}
 	p.plan.Findings = append(p.plan.Findings, finding.Finding{Rule: "settings-conflict", Severity: finding.Error, File: layout.AppsFile, Line: first.Line, Column: first.Column,
 		Message: fmt.Sprintf("apps listed here no longer have a file in %s: %s", layout.AppsDir, strings.Join(names, ", ")),
-		Next: fmt.Sprintf("remove stale files from %s, keep %s with --prefer=%s, or drop the apps with --prefer=%s",
+		Next: finding.Advicef("remove stale files from %s, keep %s with --prefer=%s, or drop the apps with --prefer=%s",
 			layout.AppsDir, layout.AppsFile, AppsYAML, EnvApps)})
 	return true
 }
@@ -185,7 +185,7 @@ func (p *planner) conflicts(apps *Apps, c *composed, stamped bool) {
 	showHere, showWant := p.newMasker(here), p.newMasker(want)
 	for _, path := range paths {
 		f := finding.Finding{Rule: "settings-conflict", Severity: finding.Error, File: layout.AppsFile, Path: showHere.path(path).String(),
-			Next: fmt.Sprintf("make them match, or use --prefer=%s to keep %s or --prefer=%s to regenerate it", AppsYAML, layout.AppsFile, EnvApps)}
+			Next: finding.Advicef("make them match, or use --prefer=%s to keep %s or --prefer=%s to regenerate it", AppsYAML, layout.AppsFile, EnvApps)}
 		if len(path) > 1 {
 			f.App = showHere.path(path)[1].Key
 			_, f.Line, f.Column = apps.Position(path[1].Key, path[2:])

@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -22,7 +23,7 @@ type Step struct {
 	Done bool   `json:"done"`
 
 	write step
-	proof func(context.Context) (waitingFor string, err error)
+	proof func(context.Context) (waitingFor finding.Advice, err error)
 }
 
 // Check runs every step as a server dry run, so that the old set is not deleted if the new one would be refused.
@@ -57,7 +58,7 @@ func (p *Plan) Apply(ctx context.Context, timeout time.Duration, begin func(text
 
 // verify waits until the step has taken effect, and then marks it as done.
 func (s *Step) verify(ctx context.Context, timeout time.Duration) (err error) {
-	var waitingFor string
+	var waitingFor finding.Advice
 	s.Done, err = cluster.Wait(ctx, timeout, func() (_ bool, err error) {
 		waitingFor, err = s.proof(ctx)
 		return waitingFor == "" && err == nil, err
@@ -65,7 +66,7 @@ func (s *Step) verify(ctx context.Context, timeout time.Duration) (err error) {
 	if s.Done || err != nil {
 		return err
 	}
-	return fmt.Errorf("timed out after %s: %s", timeout, waitingFor)
+	return finding.Errorf("timed out after %s: %s", timeout, waitingFor)
 }
 
 // checkSets rereads the old and the new set. It fails if the new set is gone, or if a set was recreated.
@@ -93,9 +94,9 @@ func (p *Plan) orphan(ctx context.Context, options cluster.WriteOptions) error {
 
 // orphaned returns "" once the old ApplicationSet is gone, and until then a text that says what to wait for. When the set
 // is gone, the garbage collector has released its Applications.
-func (p *Plan) orphaned(ctx context.Context) (string, error) {
+func (p *Plan) orphaned(ctx context.Context) (finding.Advice, error) {
 	if _, err := p.in.Client.Live(ctx, p.old); !errors.Is(err, cluster.ErrNotFound) {
-		return "ApplicationSet " + p.Old + " is still there", err
+		return finding.Prose("ApplicationSet " + p.Old + " is still there"), err
 	}
 	return "", nil
 }
@@ -119,7 +120,7 @@ func (p *Plan) reconcile(ctx context.Context, options cluster.WriteOptions) erro
 
 // adopted returns "" once the new ApplicationSet owns each Application of the plan, and until then a text that says what
 // to wait for. It fails if one of the Applications was deleted.
-func (p *Plan) adopted(ctx context.Context) (string, error) {
+func (p *Plan) adopted(ctx context.Context) (finding.Advice, error) {
 	live, err := p.in.Client.Applications(ctx, cluster.ListOptions{Namespace: p.in.Namespace})
 	if err != nil {
 		return "", err
@@ -139,8 +140,8 @@ func (p *Plan) adopted(ctx context.Context) (string, error) {
 	case len(lost) > 0:
 		return "", fmt.Errorf("something has deleted %s; check the workloads", phrase.List(slices.Sorted(maps.Keys(lost)), 5))
 	case len(waiting) > 0:
-		return fmt.Sprintf("%s does not own %s yet; see kubectl describe applicationset %[1]s -n %[3]s",
-			p.New, phrase.List(waiting, 5), p.in.Namespace), nil
+		return finding.Advicef("%s does not own %s yet; see %s",
+			p.New, phrase.List(waiting, 5), finding.Command("kubectl describe applicationset", p.New, "-n", p.in.Namespace)), nil
 	}
 	return "", nil
 }

@@ -53,7 +53,7 @@ func (p *Plan) compare(ctx context.Context, now, next *argocd.Application) Compa
 		p.add(ruleObjects, finding.Warning, now.Name(), "its objects change", "")
 	}
 	for _, text := range slices.Concat(result.Breaking, result.Immutable) {
-		p.add(ruleChanges, finding.Warning, now.Name(), "this change cannot be applied in place: "+text, "keep it the same in "+p.New)
+		p.add(ruleChanges, finding.Warning, now.Name(), "this change cannot be applied in place: "+text, finding.Prose("keep it the same in "+p.New))
 	}
 	return out
 }
@@ -138,6 +138,6 @@ func (p *Plan) checkValueFiles(ctx context.Context, application string, before, 
 		if p.in.AcceptUnreadValues {
 			severity, next = finding.Warning, ""
 		}
-		p.add(ruleValueFile, severity, application, message, next)
+		p.add(ruleValueFile, severity, application, message, finding.Prose(next))
 	}
 }

@@ -105,7 +105,7 @@ func New(ctx context.Context, in Input) (*Plan, error) {
 		case owner == p.New:
 			adopted++
 		case next == nil:
-			p.add(ruleMissing, finding.Error, a.Name(), p.New+" does not generate this Application", "add it to "+p.New+" under the same name")
+			p.add(ruleMissing, finding.Error, a.Name(), p.New+" does not generate this Application", finding.Prose("add it to "+p.New+" under the same name"))
 		case owned && owner != p.Old:
 			p.add(ruleOwner, finding.Warning, a.Name(), "it stays with ApplicationSet "+owner, "adopt from that ApplicationSet too")
 		default:
@@ -182,7 +182,7 @@ func (p *Plan) notFound(name string, known []string) error {
 	return fmt.Errorf("ApplicationSet %q not found in namespace %s%s", name, p.in.Namespace, phrase.Suggest(name, known))
 }
 
-func (p *Plan) add(rule string, severity finding.Severity, app, message, next string) {
+func (p *Plan) add(rule string, severity finding.Severity, app, message string, next finding.Advice) {
 	p.Findings = append(p.Findings, finding.Finding{Rule: rule, Severity: severity, App: app, Message: message, Next: next})
 }
 
@@ -200,12 +200,12 @@ func (p *Plan) checkChanges(live, next *argocd.Application) {
 		return "release " + release + " in namespace " + a.DestinationNamespace() + argocd.RedactURL(where)
 	}
 	if target(live) != target(next) {
-		p.add(ruleChanges, finding.Error, live.Name(), target(live)+" would become "+target(next), "keep both the same in "+p.New)
+		p.add(ruleChanges, finding.Error, live.Name(), target(live)+" would become "+target(next), finding.Prose("keep both the same in "+p.New))
 		return
 	}
 	if syncrules.PolicyOf(next).Prunes && !syncrules.PolicyOf(live).Prunes {
 		p.add(rulePrunes, finding.Warning, live.Name(), p.New+" turns pruning on, so the next sync deletes what the app no longer renders",
-			"see what that is with argocd app diff "+finding.ShellQuote(live.Name()))
+			finding.Prose("see what that is with argocd app diff "+finding.ShellQuote(live.Name())))
 	}
 	before, after := kubefields.NestedMap(argocd.NormalizeSpec(live.Object()), "spec"), kubefields.NestedMap(argocd.NormalizeSpec(next.Object()), "spec")
 	changed := slices.DeleteFunc(values.Keys(before, after), func(key string) bool { return values.Equal(before[key], after[key]) })
@@ -258,7 +258,7 @@ func (p *Plan) checkParents(live []*argocd.Application) {
 				"turn off its auto-sync first: "+argocd.EndAutomation(a.Namespace(), a.Name()))
 		default:
 			p.add(ruleOwner, finding.Warning, a.Name(), "this Application manages "+p.Old,
-				"after the adoption, remove "+p.Old+" from its source before it syncs again")
+				finding.Prose("after the adoption, remove "+p.Old+" from its source before it syncs again"))
 		}
 	}
 }
