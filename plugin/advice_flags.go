@@ -116,53 +116,55 @@ func readsPlatformCharts(cmd *cobra.Command) bool {
 
 // missingFlags returns the flags of this run that the command of a step accepts, but does not set yet.
 func (a advisor) missingFlags(s finding.Step) []string {
-	connection := slices.Concat(a.cluster, a.identity)
-	if s.ForOthers {
-		connection = slices.Clone(a.cluster)
-	}
-	wanted := connection
-	if len(s.Command) < 2 || s.Command[0] != "kubectl" || sets(s, "--help") {
+	if len(s.Command) < 2 || s.Command[0] != "kubectl" {
 		return nil
 	}
-	if s.Command[1] == "apl" {
-		cmd, _, _ := a.root.Find(s.Command[2:]) // An unknown command gives the root, which takes none of these flags.
-		wanted = a.pluginFlags(cmd, s)
-		if cmd.Annotations[usesCluster] != "" {
-			wanted = append(wanted, connection...)
-		}
+	wanted := slices.Clone(a.cluster)
+	if !s.ForOthers {
+		wanted = append(wanted, a.identity...)
 	}
-	return slices.DeleteFunc(wanted, func(flag string) bool { return sets(s, flag) })
+	cmd := a.root // It has the connection flags of kubectl's own commands.
+	if s.Command[1] == "apl" {
+		cmd, _, _ = a.root.Find(s.Command[2:]) // An unknown command gives the root.
+		if cmd.Annotations[usesCluster] == "" {
+			wanted = nil
+		}
+		wanted = append(a.inputFlags(cmd, flagsIn(cmd, s)), wanted...)
+	}
+	given := flagsIn(cmd, s)
+	return slices.DeleteFunc(wanted, func(word string) bool { return given[flagName(word)] || given["help"] })
 }
 
-// pluginFlags returns the flags of this run with which a suggested "kubectl apl" command finds the same files.
-func (a advisor) pluginFlags(cmd *cobra.Command, s finding.Step) (wanted []string) {
-	if a.repo.dir != "" && !setsMarked(cmd, s, excludesRepo) {
+// inputFlags returns the flags of this run with which a command that has the given flags finds the same files.
+func (a advisor) inputFlags(cmd *cobra.Command, given map[string]bool) (wanted []string) {
+	takesRepo, takesCharts := a.repo.dir != "", readsPlatformCharts(cmd)
+	for name := range given {
+		if flag := cmd.Flags().Lookup(name); flag != nil {
+			takesRepo = takesRepo && !marked(flag, excludesRepo)
+			takesCharts = takesCharts && !marked(flag, excludesCharts)
+		}
+	}
+	if takesRepo {
 		wanted = append(wanted, "--repo="+finding.ShellQuote(a.repo.dir))
 	}
 	wanted = slices.Concat(wanted, a.environments, a.roots)
-	if readsPlatformCharts(cmd) && !setsMarked(cmd, s, excludesCharts) {
-		// A command that fetches needs only to fill the same cache.
-		isNeeded := func(word string) bool { return !sets(s, "--fetch") || flagName(word) == "charts-cache" }
-		wanted = append(wanted, group.Where(a.charts, isNeeded)...)
+	if takesCharts { // A command that fetches needs only to fill the same cache.
+		wanted = append(wanted, group.Where(a.charts, func(word string) bool { return !given["fetch"] || flagName(word) == "charts-cache" })...)
 	}
 	return slices.DeleteFunc(wanted, func(word string) bool { return cmd.Flags().Lookup(flagName(word)) == nil })
 }
 
-// sets reports whether the command of a step sets a flag to any value. The flag is given as --name or --name=value.
-func sets(s finding.Step, flag string) bool {
-	return slices.ContainsFunc(s.Command, func(word string) bool {
-		return strings.HasPrefix(word, "--") && flagName(word) == flagName(flag)
-	})
-}
-
-// setsMarked reports whether the command of a step sets any flag that has an annotation.
-func setsMarked(cmd *cobra.Command, s finding.Step, annotation string) (found bool) {
-	cmd.Flags().VisitAll(func(flag *pflag.Flag) {
-		if marked(flag, annotation) && sets(s, "--"+flag.Name) {
-			found = true
+// flagsIn returns the long names of the flags that the command of a step sets.
+func flagsIn(cmd *cobra.Command, s finding.Step) map[string]bool {
+	given := map[string]bool{}
+	for _, word := range s.Command {
+		if strings.HasPrefix(word, "--") {
+			given[flagName(word)] = true
+		} else if len(word) > 1 && word[0] == '-' && cmd.Flags().ShorthandLookup(word[1:2]) != nil {
+			given[cmd.Flags().ShorthandLookup(word[1:2]).Name] = true
 		}
-	})
-	return found
+	}
+	return given
 }
 
 // flagName returns "name" for --name and --name=value.

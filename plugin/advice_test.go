@@ -45,6 +45,7 @@ func TestAdviceGetsTheFlagsThatItTakes(t *testing.T) {
 		"Offline":        {why, command("kubectl apl validate"), " --repo=values"},
 		"FlagInAValue":   {why, command("kubectl apl values a/b --set", "x=a --repo b"), both},
 		"HasThem":        {why, command("kubectl apl status wiki --repo=other --context production"), ""},
+		"ShortFlag":      {"get -f a.yaml", command("kubectl apl get -f a.yaml"), ""},
 		"Help":           {why, command("kubectl apl migrate --help"), ""},
 		"NeedsNeither":   {why, command("kubectl apl explain values-schema"), ""},
 		"Kubectl":        {why, command("kubectl get pods"), " --context=staging"},

@@ -36,7 +36,7 @@ func (o *getOptions) printWorkloads(ctx context.Context, names []string, templat
 	}
 	var leftOut []output.App
 	for _, a := range list.LeftOut {
-		leftOut = append(leftOut, output.App{Name: a.App, Problem: a.Reason, Fails: a.Broken})
+		leftOut = append(leftOut, output.App{Name: a.App, Problem: a.Reason, Advice: a.Advice, Fails: a.Broken})
 	}
 	return o.reportLeftOut(leftOut)
 }

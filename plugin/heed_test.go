@@ -15,6 +15,8 @@ import (
 type lastRun struct {
 	command []string
 	report  string
+	// tried holds the advised commands that runNextCommands has run.
+	tried map[string]bool
 }
 
 // lastRunKey finds a script's lastRun among its values.

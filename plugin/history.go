@@ -66,7 +66,7 @@ func (o *historyOptions) run(ctx context.Context, args []string) error {
 		return fmt.Errorf("--path: %w", err)
 	}
 	o.streams.busy(ctx, "reading the history")
-	if err := o.refuseInArgoRepo(ctx, "history", insteadOfHistory()); err != nil {
+	if err := o.refuseInArgoRepo(ctx, "history", insteadOfHistory(args)); err != nil {
 		return err
 	}
 	tree, err := openTree(o.repo.dir)
@@ -146,7 +146,7 @@ func (o *historyOptions) request(ctx context.Context, tree *repotree.Tree, clone
 			return history.Request{}, err
 		}
 	}
-	if err := o.refuseAddOns(ctx, tree, names, insteadOfHistory()); err != nil {
+	if err := o.refuseAddOns(ctx, tree, names, insteadOfHistory(names)); err != nil {
 		return history.Request{}, err
 	}
 	ids, err := applist.Select(repo, names, "")
@@ -160,6 +160,7 @@ func (o *historyOptions) request(ctx context.Context, tree *repotree.Tree, clone
 	return history.RequestFor(ids[0], application, o.helm), nil
 }
 
-func insteadOfHistory() finding.Advice {
-	return "use " + finding.Command("git log -p") + " on the app's files, which " + finding.Command("kubectl apl values APP") + " names"
+// insteadOfHistory says how to see the history of apps outside a values repo. The command get works for every kind of source.
+func insteadOfHistory(apps []string) finding.Advice {
+	return "use git log -p on the app's folder and value files, and list those with " + finding.Command("kubectl apl get", apps...)
 }

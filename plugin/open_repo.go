@@ -289,9 +289,9 @@ func (o *valuesOptions) undoCommand(commit string, edits *appedit.Edits) finding
 	if !edits.AreOfPlatform() {
 		return o.repo.git("revert", fmt.Sprintf("%.10s", commit)) + " && " + o.pushCommand()
 	}
-	command := history.UndoCommand(commit, edits.Changed()) + " --push"
+	command := history.UndoCommand(commit, edits.Changed()).With("--push")
 	if o.allowImmutable {
-		command += " --allow-immutable"
+		command = command.With("--allow-immutable")
 	}
 	return command
 }

@@ -135,23 +135,27 @@ func appsWith(apps []output.App, matches func(output.Document) bool) string {
 
 // reportLeftOut prints the caveats and the apps that are left out, each cause once. Its error sets the exit code.
 func (c *command) reportLeftOut(apps []output.App) error {
-	type remark struct{ app, text string }
+	type remark struct {
+		app  string
+		text finding.Advice
+	}
 	var caveats, problems []remark
 	for _, a := range apps {
 		for _, text := range a.Caveats {
-			caveats = append(caveats, remark{a.Name, text})
+			caveats = append(caveats, remark{a.Name, finding.Prose(text)})
 		}
 		if a.Problem != "" {
-			problems = append(problems, remark{a.Name, a.Problem})
+			problems = append(problems, remark{a.Name, a.Advice.Reworded(a.Problem)})
 		}
 	}
-	byText := func(r remark) string { return r.text }
+	byText := func(r remark) finding.Advice { return r.text }
 	byApp := func(r remark) string { return r.app }
 	for _, same := range group.By(caveats, byText) {
 		c.warn("%s: %s", phrase.List(report.Distinct(same, byApp), report.Few), same[0].text)
 	}
 	for _, same := range group.By(problems, byText) {
-		c.logStep("left out", strings.Join(report.Distinct(same, byApp), ", "), same[0].text)
+		names := strings.Join(report.Distinct(same, byApp), ", ")
+		c.printMessage(finding.Advicef("left out: %s: %s", names, same[0].text).Map(finding.Visible))
 	}
 	switch {
 	case slices.ContainsFunc(apps, func(a output.App) bool { return a.Fails }):

@@ -191,7 +191,7 @@ func setup(env *testscript.Env, recorded string) error {
 	} {
 		env.Setenv(v[0], v[1])
 	}
-	env.Values[lastRunKey{}] = &lastRun{}
+	env.Values[lastRunKey{}] = &lastRun{tried: map[string]bool{}}
 	return nil
 }
 
@@ -212,13 +212,14 @@ func platform(ts *testscript.TestScript, neg bool, args []string) {
 }
 
 // exits runs a program and demands its exit code, and of kubectl-apl what holds for each run of it: no stack trace, no
-// recorded secret, and one line that begins with "error:" exactly when the code is 2.
+// recorded secret, and one line that begins with "error:" exactly when the code is 2. It also tries the commands under Next.
 func exits(ts *testscript.TestScript, neg bool, args []string) {
 	usage(ts, neg, len(args) >= 2, "exits CODE PROGRAM [ARG...]")
 	want, err := strconv.Atoi(args[0])
 	ts.Check(err)
 	got := runInScript(ts, args[1], args[2:])
-	*lastRunOf(ts) = lastRun{command: slices.Clone(args[1:]), report: got.out + got.errOut}
+	last := lastRunOf(ts)
+	last.command, last.report = slices.Clone(args[1:]), got.out+got.errOut
 	if got.code != want {
 		ts.Fatalf("exit code %d, want %d", got.code, want)
 	}
@@ -237,6 +238,7 @@ func exits(ts *testscript.TestScript, neg bool, args []string) {
 	if errorLines, failed := strings.Count("\n"+errOut, "\nerror: "), want == plugin.ExitFailed; failed != (errorLines == 1) || errorLines > 1 {
 		ts.Fatalf("exit code %d with %d lines that begin with \"error: \"", want, errorLines)
 	}
+	runNextCommands(ts)
 }
 
 // migrateRecorded runs kubectl-apl migrate with the flags that name the recorded platform.

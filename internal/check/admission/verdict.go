@@ -62,7 +62,7 @@ func Line(f finding.Finding) string {
 	}
 	b.WriteString(f.Message)
 	if f.Next != "" {
-		b.WriteString(("; " + f.Next).String())
+		b.WriteString("; " + f.Next.String())
 	}
 	if f.Rule != "" {
 		b.WriteString(" (" + f.Rule + ")")

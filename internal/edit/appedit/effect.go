@@ -2,6 +2,7 @@ package appedit
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
@@ -89,8 +90,8 @@ func (e *Edits) effect(ctx context.Context, repo Repo, request EditRequest, base
 			return edited.notCompared(result.CauseUnavailable, "its chart was not loaded; pass --charts DIR, or --fetch"), nil
 		case max(len(layer.before), len(layer.after)) > maxPreviewed:
 			e.isTooLarge = true
-			return edited.notCompared(result.CauseLimit, finding.Advicef("%s is larger than %d MiB; use --write --no-commit, and then %s",
-				layer.path, maxPreviewed>>20, finding.Command("kubectl apl diff --base HEAD")).String()), nil
+			return edited.notCompared(result.CauseLimit, fmt.Sprintf("%s is larger than %d MiB; use --write --no-commit, and then kubectl apl diff --base HEAD",
+				layer.path, maxPreviewed>>20)), nil
 		}
 	}
 	report, err := e.compare(ctx, repo, request, base)

@@ -113,6 +113,21 @@ func (s *Stack) Set(ctx context.Context, changes []Change, scope Scope) (Edit, e
 	return e.apply(ctx)
 }
 
+// FileToName returns the file that --file has to name for a change, or "" if the app's own files take the change. It reports
+// false if no file can take it.
+func (s *Stack) FileToName(c Change) (file string, hasPlace bool) {
+	e := &editor{Stack: s}
+	chosen, highest, err := e.choose(c, len(e.Layers))
+	if err == nil && chosen >= 0 {
+		return "", true
+	}
+	places := e.noPlace(c.Key, highest).Nameable()
+	if len(places) == 0 {
+		return "", false
+	}
+	return places[0].File, true
+}
+
 // Unset returns the stack with each key removed from the highest layer that has it, or from the named file. A lower layer
 // then decides the key. The chart's defaults stay, unless they are the app's overrides.
 func (s *Stack) Unset(ctx context.Context, keys []values.Path, scope Scope) (Edit, error) {

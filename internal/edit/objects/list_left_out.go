@@ -17,9 +17,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// runValidate ends a reason that lies in the files of an app.
-func runValidate() finding.Advice {
-	return "; run " + finding.Command("kubectl apl validate")
+// leftOut describes an app by a reason that can have a command.
+func leftOut(ref appedit.Ref, reason finding.Advice, isBroken bool) *LeftOutApp {
+	return &LeftOutApp{App: ref.Name, Reason: reason.String(), Advice: reason, Broken: isBroken}
+}
+
+// withValidate adds the next step to a cause that lies in the files of an app.
+func withValidate(cause string) finding.Advice {
+	return finding.Advicef("%s; run %s", cause, finding.Command("kubectl apl validate"))
 }
 
 // LeftOutApp is an app whose workloads are unknown.
@@ -27,6 +32,8 @@ type LeftOutApp struct {
 	App string `json:"app"`
 	// Reason lacks the app's name, so that a report can group the apps by it.
 	Reason string `json:"reason"`
+	// Advice has the commands in Reason, if there are any.
+	Advice finding.Advice `json:"-"`
 	// Broken is true if Argo CD cannot render the app either. It is false if only this run cannot, as without the chart.
 	Broken bool `json:"broken"`
 }
@@ -38,7 +45,7 @@ func whyLeftOut(ctx context.Context, ref appedit.Ref, c *candidate) *LeftOutApp 
 	}
 	for _, layer := range c.app.Layers {
 		if layer.Document == nil {
-			return &LeftOutApp{App: ref.Name, Reason: (finding.Prose(layer.File+" is missing") + runValidate()).String(), Broken: true}
+			return leftOut(ref, withValidate(layer.File+" is missing"), true)
 		}
 	}
 	// The finder's error wraps the cause in the app's name, and in advice for the values command.
@@ -47,7 +54,7 @@ func whyLeftOut(ctx context.Context, ref appedit.Ref, c *candidate) *LeftOutApp 
 		cause = wrapped
 	}
 	if c.app.Chart == nil {
-		return &LeftOutApp{App: ref.Name, Reason: withoutChart(c.app, cause).String()}
+		return leftOut(ref, withoutChart(c.app, cause), false)
 	}
 	if err := c.app.Chart.Incomplete(); err != nil {
 		return &LeftOutApp{App: ref.Name, Reason: err.Error()}
@@ -72,16 +79,16 @@ func leftOutFor(ref appedit.Ref, err error) *LeftOutApp {
 	if graph.IsSkipped(err) {
 		return &LeftOutApp{App: ref.Name, Reason: reason}
 	}
-	return &LeftOutApp{App: ref.Name, Reason: (finding.Prose(reason) + runValidate()).String(), Broken: true}
+	return leftOut(ref, withValidate(reason), true)
 }
 
 // withoutChart returns the reason for an app whose chart was not loaded. All charts that are not fetched yet share one.
 func withoutChart(a appedit.App, err error) finding.Advice {
 	if a.Application == nil {
-		return finding.Prose(layout.ApplicationFile(a.ID)+" has no Application") + runValidate()
+		return withValidate(layout.ApplicationFile(a.ID) + " has no Application")
 	}
 	if _, errSource := a.Application.ChartSource(); errSource != nil {
-		return finding.MessageOf(errSource) + runValidate()
+		return withValidate(errSource.Error())
 	}
 	if errors.Is(err, chart.ErrOffline) {
 		err = fmt.Errorf("the chart is %w", chart.ErrOffline)

@@ -20,15 +20,22 @@ func changeOnlyImages(ctx context.Context, repo appedit.Repo, wanted []wantedObj
 		return nil, err
 	}
 	edits, err := changeApps(ctx, repo, apps, request)
-	hasGivenUp := false
+	isOutdated := false
+	if err == nil && len(edits.Apps) == 0 && len(edits.Objects.Changed) > 0 {
+		// The report is going to advise --keep-going for the other objects, so try whether that would change them.
+		trial := request
+		trial.keepGoing = true
+		_, _ = changeApps(ctx, repo, apps, trial) // The loop below finds the cause of a failed proof.
+		isOutdated = true
+	}
 	for _, a := range apps { // This comes before the error, since the proof fails if one entry was given two tags.
 		if unwanted := a.unwantedImages(wanted); unwanted != nil {
 			const format = "the same key or line would give a wrong tag to %s; set those images apart first"
 			a.giveUp(fmt.Sprintf(format, phrase.List(unwanted, maxChoices)))
-			hasGivenUp = true
+			isOutdated = true
 		}
 	}
-	if hasGivenUp {
+	if isOutdated {
 		return changeApps(ctx, repo, apps, request)
 	}
 	return edits, err

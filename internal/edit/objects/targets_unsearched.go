@@ -3,7 +3,6 @@ package objects
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -69,7 +68,7 @@ func (c *candidate) cause() unsearchedCause {
 // failure returns the error of an app that was named, and that could not be searched for an object.
 func (c *candidate) failure(object string) error {
 	if cause := c.cause(); cause == usesPlugin || cause == lacksApplication {
-		return errors.New(unsearchedError{object: object, apps: []unsearchedApp{{c, cause}}}.Error())
+		return finding.Errorf("%s", unsearchedError{object: object, apps: []unsearchedApp{{c, cause}}}.Advice())
 	}
 	return c.err
 }
@@ -126,7 +125,10 @@ type unsearchedError struct {
 
 func (unsearchedError) Unwrap() error { return errNoObject }
 
-func (e unsearchedError) Error() string {
+func (e unsearchedError) Error() string { return e.Advice().String() }
+
+// Advice implements finding.Adviser.
+func (e unsearchedError) Advice() finding.Advice {
 	missed := e.object + " was not found"
 	if e.similar != "" {
 		missed += " (only " + e.similar + ")"
@@ -134,20 +136,20 @@ func (e unsearchedError) Error() string {
 	first, count := e.apps[0], finding.Count(len(e.apps), "app")
 	switch first.cause {
 	case hasOtherURL:
-		return fmt.Sprintf("%s, and %s could not be searched: %v", missed, count, first.app.Argo.Pair.After.OtherURL())
+		return finding.Advicef("%s, and %s could not be searched: %v", missed, count, first.app.Argo.Pair.After.OtherURL())
 	case usesPlugin:
 		if len(e.apps) > 1 {
-			return fmt.Sprintf("%s, and %s use a plugin, whose values are not known here; edit the files of yours by hand", missed, count)
+			return finding.Advicef("%s, and %s use a plugin, whose values are not known here; edit the files of yours by hand", missed, count)
 		}
 		const format = "%s, and %s uses a plugin, whose values are not known here; edit its files in %s by hand"
-		return fmt.Sprintf(format, missed, first.app.Name, first.app.Argo.Input.Path)
+		return finding.Advicef(format, missed, first.app.Name, first.app.Argo.Input.Path)
 	case lacksApplication:
 		const format = "%s, and the Application of %s is not in this repository; pass that Application with -f"
-		return fmt.Sprintf(format, missed, first.app.Name)
+		return finding.Advicef(format, missed, first.app.Name)
 	case lacksChart:
-		return finding.Advicef("charts are missing for %s, and %s; %s", count, missed, move.FetchCharts()).String()
+		return finding.Advicef("charts are missing for %s, and %s; %s", count, missed, move.FetchCharts())
 	}
-	return fmt.Sprintf("%s, and %s could not be searched: %v", missed, count, first.err)
+	return finding.Advicef("%s, and %s could not be searched: %v", missed, count, first.err)
 }
 
 // warnOfFailures says that an object was found, but that an app which could not be searched may have one of the same name.

@@ -52,8 +52,10 @@ type FieldKey struct {
 	// Origin is nil if no file has the key.
 	Origin *origin.Origin `json:"origin,omitempty"`
 	appedit.ValuePast
-	// Command changes the key, once its placeholder in capitals is replaced.
+	// Command changes the key, once its placeholder in capitals is replaced. It is empty if no file can take the edit.
 	Command finding.Advice `json:"command"`
+	// NeedsFile is true if the command has --file, because none of the app's own files can take the edit.
+	NeedsFile bool `json:"-"`
 }
 
 // WhyRequest is the input of Why.

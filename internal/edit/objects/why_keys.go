@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
@@ -53,6 +54,15 @@ func (d keyDescriber) describeAll(sources []keysearch.Source) []FieldKey {
 // the value, the file and, if the history is known, the last commit.
 func (d keyDescriber) describe(source keysearch.Source) FieldKey {
 	key := FieldKey{Key: d.hidden.Path(source.Key), Set: source.IsSet, Command: d.commandFor(source)}
+	if stack := d.app.Stack(); stack != nil {
+		file, hasPlace := stack.FileToName(argoapps.Change{Key: itempath.Key(source.Key), Value: source.Takes})
+		key.NeedsFile = file != ""
+		if key.NeedsFile {
+			key.Command = key.Command.With("--file", file)
+		} else if !hasPlace {
+			key.Command = ""
+		}
+	}
 	listed := *d.valuesReport // Copy the report of all values, and narrow the copy to this key.
 	listed.Removable, listed.Unknown, listed.Removed = nil, nil, nil
 	listed.Below(d.effectivePath(source.Key))

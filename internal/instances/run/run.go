@@ -101,7 +101,7 @@ func (r *Runner) Follow(ctx context.Context) (exitCode int, err error) {
 		}
 		if c := meta.FindStatusCondition(o.Status.Conditions, "Blocked"); c != nil && c.Status == metav1.ConditionTrue {
 			if c.Reason == instances.NoServiceAccount {
-				return 0, r.stop(ctx, c.Message)
+				return 0, r.stop(ctx, finding.Prose(c.Message))
 			}
 			r.waitsFor(c.Message)
 		}
@@ -109,7 +109,7 @@ func (r *Runner) Follow(ctx context.Context) (exitCode int, err error) {
 		case <-late:
 			if len(r.followed) == 0 && (o.Spec.Type != ops.Runbook || o.Status.StartedAt == nil) { // a Workflow may be suspended
 				why := cmp.Or(finding.Prose(r.waiting), "see "+finding.Command("kubectl get events -n", o.Namespace))
-				return 0, r.stop(ctx, finding.Advicef("nothing started within %s (%s)", r.StartTimeout, why).String())
+				return 0, r.stop(ctx, finding.Advicef("nothing started within %s (%s)", r.StartTimeout, why))
 			}
 		case <-ctx.Done():
 		case <-time.After(poll):
@@ -117,12 +117,12 @@ func (r *Runner) Follow(ctx context.Context) (exitCode int, err error) {
 	}
 }
 
-func (r *Runner) stop(ctx context.Context, why string) error {
+func (r *Runner) stop(ctx context.Context, why finding.Advice) error {
 	name := r.operation.Name
 	if err := r.request(context.WithoutCancel(ctx), "DELETE", name, nil, false); err != nil && !apierrors.IsNotFound(err) {
-		return fmt.Errorf("%s, but operation %s could not be stopped: %w", why, name, err)
+		return finding.Errorf("%s, but operation %s could not be stopped: %w", why, name, err)
 	}
-	return fmt.Errorf("%s; deleted operation %s, which stops it", why, name)
+	return finding.Errorf("%s; deleted operation %s, which stops it", why, name)
 }
 
 func (r *Runner) waitsFor(reason string) {

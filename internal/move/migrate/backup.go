@@ -43,8 +43,7 @@ func (p *Plan) undoSteps() []finding.Advice {
 		if p.Apps[i].Action == Migrate {
 			return []finding.Advice{
 				"before the push: drop the commit",
-				"after it: " + finding.Command("kubectl apl rollback --push") + " (" + finding.Command("git revert") +
-					" alone does not restore the Applications)",
+				"after it: " + finding.Command("kubectl apl rollback --push") + " (git revert alone does not restore the Applications)",
 			}
 		}
 	}

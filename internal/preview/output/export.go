@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // Form is what is exported of an app.
@@ -43,7 +44,9 @@ type App struct {
 	Name string
 	// Problem says why the app is left out, or is "". Fails is true if Argo CD cannot render it either.
 	Problem string
-	Fails   bool
+	// Advice has the commands in Problem, if there are any.
+	Advice finding.Advice
+	Fails  bool
 	// Caveats holds what the objects rest on, although git does not show it.
 	Caveats   []string
 	Documents []Document

@@ -27,7 +27,7 @@ const (
 // The warning names a schema that it could not apply, and the next step.
 // The error wraps chart.ErrRender, and never quotes a value.
 func (in Input) Prepare() (r chart.Rendering, warning string, err error) {
-	r, err = in.Checked(func(f finding.Finding) { warning = (finding.Prose(f.Message+"; ") + f.Next).String() })
+	r, err = in.Checked(func(f finding.Finding) { warning = f.Message + "; " + f.Next.String() })
 	return r, warning, err
 }
 

@@ -34,7 +34,7 @@ type For helmversion.Major
 // Parse is like the function Parse, for this version of Helm.
 func (major For) Parse(name string, text []byte) (*values.Document, error) {
 	if f, encrypted := Encrypted(name, text); encrypted {
-		return nil, &values.Error{Name: name, Line: f.Line, Column: f.Column, Message: (finding.Prose(f.Message+"; ") + f.Next).String()}
+		return nil, &values.Error{Name: name, Line: f.Line, Column: f.Column, Message: f.Message + "; " + f.Next.String()}
 	}
 	return helmversion.Major(major).Parse(name, text)
 }

@@ -140,7 +140,7 @@ func (v View) FieldOrigin(o *objects.FieldOrigin) *report.Report {
 // fieldKey describes one values key that sets the given field of an object, or could set it: the key's value, its
 // origin and its last commit.
 func (v View) fieldKey(key objects.FieldKey, field string) report.Group {
-	g := report.Group{Title: key.Key + ": " + v.value(key.Value), Commands: []finding.Advice{key.Command}}
+	g := report.Group{Title: key.Key + ": " + v.value(key.Value)}
 	if !key.Set {
 		g.Title = key.Key + " is empty, and would set it"
 	}
@@ -160,6 +160,14 @@ func (v View) fieldKey(key objects.FieldKey, field string) report.Group {
 	}
 	for _, hidden := range key.Hides {
 		g.Line("It overrides %s in %s.", v.value(hidden.Value), View{Wide: true}.Origin(hidden.Origin))
+	}
+	if key.NeedsFile {
+		g.Line("No own file of the app can take it. Other apps may read the file in this command.")
+	}
+	if key.Command == "" {
+		g.Line("No file can take an edit of it, so change it by hand.")
+	} else {
+		g.Commands = []finding.Advice{key.Command}
 	}
 	return g
 }

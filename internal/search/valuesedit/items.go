@@ -98,7 +98,7 @@ func (e ItemEdit) needsList() bool { return e.Operation == Append || e.Operation
 func (e ItemEdit) deleteAt(root map[string]any, path values.Path) (edited map[string]any, parent values.Path, err error) {
 	if _, found := values.Lookup(root, path); !found {
 		listCommand := e.command("values", itempath.Key(e.Path))
-		return root, nil, missingError{fmt.Errorf("%s does not exist; see what does: %s", itempath.String(e.Path), listCommand)}
+		return root, nil, missingError{finding.Errorf("%s does not exist; see what does: %s", itempath.String(e.Path), listCommand)}
 	}
 	edited, err = withValue(root, path, treediff.Absent{})
 	return edited, path[:len(path)-1], err
@@ -111,7 +111,7 @@ func (e ItemEdit) changeAt(root map[string]any, path values.Path) (edited map[st
 	canHoldItems := isList || old == nil
 	if e.needsList() && !canHoldItems {
 		const format = "%s is %s and not a list; change it with --set, or with %s"
-		return nil, nil, fmt.Errorf(format, itempath.String(e.Path), phrase.Type(old), e.command("edit", itempath.Key(e.Path)))
+		return nil, nil, finding.Errorf(format, itempath.String(e.Path), phrase.Type(old), e.command("edit", itempath.Key(e.Path)))
 	}
 	value, err := e.newValue(old)
 	if err != nil {
@@ -148,8 +148,8 @@ func (e ItemEdit) newValue(old any) (any, error) {
 
 // command returns the command line "kubectl apl NAME APP --path KEY", for the advice in an error. name is "values" or
 // "edit".
-func (e ItemEdit) command(name string, key values.Path) string {
-	return phrase.Join(" ", "kubectl apl", name, e.appName, "--path", finding.ShellQuote(itempath.String(itempath.Of(key))))
+func (e ItemEdit) command(name string, key values.Path) finding.Advice {
+	return finding.Command(phrase.Join(" ", "kubectl apl", name, e.appName), "--path", itempath.String(itempath.Of(key)))
 }
 
 // isRepeatedRemoval reports whether the edit removes something that was removed before: the managed values have it, but the
@@ -166,6 +166,8 @@ func (e ItemEdit) isRepeatedRemoval(managed, root map[string]any) bool {
 
 // missingError means that the tree lacks what an edit names.
 type missingError struct{ error }
+
+func (e missingError) Unwrap() error { return e.error }
 
 // itemFor returns the item to append to items. For a list of strings that is the text as the user typed it, so that 80 stays
 // "80". Otherwise it is the parsed value.
@@ -260,7 +262,7 @@ func (e ItemEdit) removeByName(items []any) ([]any, error) {
 	removed := len(items) - len(remaining)
 	if removed == 0 {
 		listCommand := e.command("values", itempath.Key(e.Path))
-		return nil, missingError{fmt.Errorf("%s has no such item; list the items: %s", itempath.String(e.Path), listCommand)}
+		return nil, missingError{finding.Errorf("%s has no such item; list the items: %s", itempath.String(e.Path), listCommand)}
 	}
 	if removed > 1 {
 		return nil, fmt.Errorf("the value names %d items of %s; name one in full", removed, itempath.String(e.Path))

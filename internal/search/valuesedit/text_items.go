@@ -1,10 +1,10 @@
 package valuesedit
 
 import (
-	"fmt"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -54,5 +54,5 @@ func listIn(document string) (items []any, isList bool) {
 }
 
 func (e ItemEdit) errNotEditable(key values.Path, why string) error {
-	return fmt.Errorf("%s %s; change it with %s", itempath.String(itempath.Of(key)), why, e.command("edit", key))
+	return finding.Errorf("%s %s; change it with %s", itempath.String(itempath.Of(key)), why, e.command("edit", key))
 }

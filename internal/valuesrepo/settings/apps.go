@@ -40,7 +40,7 @@ func (e *Error) Error() string {
 	lines := make([]string, 0, len(e.Findings))
 	for _, f := range e.Findings {
 		where := values.Error{Name: f.File, Line: f.Line, Column: f.Column, Message: f.Message}
-		lines = append(lines, (finding.Prose(where.Error()+"; ") + f.Next).String())
+		lines = append(lines, where.Error()+"; "+f.Next.String())
 	}
 	return strings.Join(lines, "\n")
 }
