@@ -49,7 +49,7 @@ func isNotOfPlatform(a *argocd.Application) bool {
 }
 
 // refuseAddOnFlags returns an error if a values repo has no add-ons, and a flag is set that only an add-on would take.
-func (c *command) refuseAddOnFlags(files inventory.Repo) error {
+func refuseAddOnFlags(c *command, files inventory.Repo) error {
 	if inventory.HasAddOns(files.Files) {
 		return nil
 	}

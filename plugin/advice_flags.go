@@ -172,3 +172,11 @@ func flagName(word string) string {
 	name, _, _ := strings.Cut(strings.TrimPrefix(word, "--"), "=")
 	return name
 }
+
+// rootFlags returns the typed flags with which the next command finds the same apps. In a values repo, they mean something else.
+func (c *command) rootFlags() []string {
+	if c.argoRoot == "" {
+		return typedFlags(c.cmd.Flags(), argoVersionFlag)
+	}
+	return typedFlags(c.cmd.Flags(), "filename", "repo-map", "kube-version", "api-versions", argoVersionFlag)
+}

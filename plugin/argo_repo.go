@@ -86,18 +86,8 @@ func (o *repoOptions) platformFlag() (name string, instead finding.Advice) {
 	return "", ""
 }
 
-// refuseArgoFlags returns an error if one of some flags is set in a values repo.
-func (c *command) refuseArgoFlags(names ...string) error {
-	for _, name := range names {
-		if c.cmd.Flags().Changed(name) {
-			return fmt.Errorf("--%s is not for a values repo of App Platform; leave it out", name)
-		}
-	}
-	return nil
-}
-
 // previewOptions returns the options with which the preview reads the same repo.
-func (c *command) previewOptions(charts chartFlags, flags argoFlags) *diffOptions {
+func previewOptions(c *command, charts chartFlags, flags argoFlags) *diffOptions {
 	o := &diffOptions{command: *c, charts: charts, filenames: flags.filenames}
 	o.connection = nil // Here, -n is the namespace of an object, and not that of Argo CD.
 	o.repo.dir = cmp.Or(c.argoRoot, c.repo.dir)

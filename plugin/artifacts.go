@@ -105,7 +105,7 @@ func (o *artifactsOptions) run(ctx context.Context, releases []string) error {
 	}
 	did := o.gitOutcome(result.Written, err)
 	if result.Commit != "" && result.Plan.Summary.Add > 0 {
-		did.next = o.holdStep()
+		did.next = holdStep(&o.command)
 	}
 	return o.finish(o.view().Artifacts(result.Plan), result.Plan, result.Status == move.Refused, did)
 }

@@ -1,11 +1,9 @@
 package plugin
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"path/filepath"
-	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -36,33 +34,6 @@ func newCmdChart(streams Streams, env Env, connection *connection) *cobra.Comman
 		options().newList(), options().newSet(), options().newUpgrade(), options().newSync(), options().newAdopt())
 }
 
-// dirList is a string flag that can be repeated. An empty value clears it.
-type dirList []string
-
-func (l *dirList) Type() string   { return "string" }
-func (l *dirList) String() string { return strings.Join(*l, ",") }
-
-func (l *dirList) Set(dir string) error {
-	if dir == "" {
-		*l = nil
-		return nil
-	}
-	isListed := slices.ContainsFunc(*l, func(other string) bool { return filepath.Clean(other) == filepath.Clean(dir) })
-	if !isListed {
-		*l = append(*l, dir)
-	}
-	return nil
-}
-
-// environments adds the flags --apps, --tenants and --defaults, and binds them to the fields of in.
-func (f flags) environments(in *environments.Inputs) {
-	f.dir(&in.Apps, "apps", "an app's repo with cicd.yaml, or a folder of them")
-	f.Var((*dirList)(&in.Tenants), "tenants", "a tenants repo, for Flight environments; repeat it for more")
-	_ = f.cmd.MarkFlagDirname("tenants")
-	f.StringVar(&in.Defaults, "defaults", "", "the cluster's cluster-defaults.yaml")
-	f.mark(fromInputs, "apps", "tenants", "defaults")
-}
-
 // addFlags adds the input flags and, if the command edits files, the flags that control writing.
 func (o *chartOptions) addFlags(f flags, edits bool) *cobra.Command {
 	f.environments(&o.inputs)
@@ -76,14 +47,6 @@ func (o *chartOptions) addFlags(f flags, edits bool) *cobra.Command {
 		f.addAllowDetached()
 	}
 	return o.cmd
-}
-
-func readFleet(in environments.Inputs) (*environments.Fleet, error) {
-	hasRepos := in.Apps != "" || len(in.Tenants) > 0
-	if in.Defaults == "" || !hasRepos {
-		return nil, errors.New("environments need --defaults, and --apps or --tenants; pass them, or set inputs: in .apl.yaml")
-	}
-	return environments.Read(in)
 }
 
 // withCluster calls read(client) if there is a cluster, and reports whether the call succeeded. The cluster is
@@ -170,4 +133,29 @@ what the cluster runs. Exits 1 if a file has an error.`,
 	})
 	f.BoolVar(&pinned, "pinned", false, "only environments that override the default")
 	return o.addFlags(f, false)
+}
+
+// needsEnvironments makes a command of chart say what to do in an Argo CD repository that has no environments. That comes before
+// its other errors, which would only lead to further ones.
+func (o *chartOptions) needsEnvironments(cmd *cobra.Command) *cobra.Command {
+	refusal := func() error {
+		ctx := cmp.Or(cmd.Context(), context.Background()) // A program can check the arguments without running the command.
+		file, err := o.readInputs()
+		hasEnvironments := !o.inputs.Empty() || file.Inputs["defaults"].Value != ""
+		if err != nil || hasEnvironments || o.findArgoRepo(ctx) == "" {
+			return nil //nolint:nilerr // The command reports an invalid .apl.yaml.
+		}
+		return finding.Errorf("chart %s is for the environments of --defaults, --apps and --tenants, and none is set; %s", cmd.Name(), changeChartVersion())
+	}
+	checkArgs := cmd.Args
+	cmd.Args = func(cmd *cobra.Command, args []string) error {
+		if err := refusal(); err != nil {
+			return err
+		}
+		return checkArgs(cmd, args)
+	}
+	cmd.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error { // The flags after a wrong one have not been read.
+		return errors.Join(cmd.Parent().FlagErrorFunc()(cmd, err), refusal())
+	})
+	return cmd
 }

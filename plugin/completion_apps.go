@@ -4,7 +4,6 @@ import (
 	"context"
 	"io"
 	"slices"
-	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
@@ -64,21 +63,6 @@ func platformApps(all []*argocd.Application, conditions []func(*argocd.Applicati
 		all = slices.DeleteFunc(all, func(a *argocd.Application) bool { return !condition(a) })
 	}
 	return inventory.PlatformApps(all)
-}
-
-// candidates returns the apps that are not migrated yet or, with --artifacts, the -artifacts releases.
-func (o *migrateOptions) candidates(ctx context.Context) ([]app.ID, bool) {
-	if o.artifacts {
-		return registryApps(&o.platform.releases, true)(ctx)
-	}
-	movable := func(a *argocd.Application) bool {
-		_, moved := a.InNewForm()
-		return !moved && (o.options.WithArtifacts || !strings.HasSuffix(a.Release(), "-artifacts"))
-	}
-	if ids, final := fileApps(&o.filenames, movable)(ctx); final {
-		return ids, true
-	}
-	return clusterApps(o.connection, movable)(ctx)
 }
 
 // withoutFile filters a source to the apps that have no Application file in the values repo at *dir.

@@ -121,3 +121,11 @@ func (c *connection) namedNamespace() string {
 	}
 	return *c.flags.Namespace
 }
+
+// releaseNamespace clears the value of -n in the connection flags. Call it after -n has served as the namespace of a
+// workload, so that --wait does not look for Argo CD in that namespace.
+func (c *command) releaseNamespace() {
+	if c.connection != nil {
+		*c.connection.flags.Namespace = ""
+	}
+}

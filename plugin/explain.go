@@ -17,7 +17,8 @@ import (
 
 func newCmdExplain(streams Streams, env Env) *cobra.Command {
 	c := newCommand(streams, env, nil)
-	c.define(c.explain, &cobra.Command{
+	run := func(_ context.Context, args []string) error { return explain(&c, args) }
+	c.define(run, &cobra.Command{
 		Use:   "explain [RULE | TERM]",
 		Short: "Explain a rule, a term, or the state of an override",
 		Long: `Explains the rule that a finding names in brackets, a term such as managed, or
@@ -62,7 +63,7 @@ func termReport(id string) *report.Report {
 }
 
 // commandReport returns a report that leads to the help of a command, such as "set image", or nil.
-func (c *command) commandReport(name string) *report.Report {
+func commandReport(c *command, name string) *report.Report {
 	cmd, rest, err := c.cmd.Root().Find(strings.Fields(name))
 	if err != nil || len(rest) > 0 || !cmd.HasParent() {
 		return nil
@@ -70,7 +71,7 @@ func (c *command) commandReport(name string) *report.Report {
 	return &report.Report{Verdict: name + " is a command: " + cmd.Short + ".", Next: []finding.Advice{finding.Prose(cmd.CommandPath() + " --help")}}
 }
 
-func (c *command) explain(_ context.Context, args []string) error {
+func explain(c *command, args []string) error {
 	if len(args) == 0 {
 		r := &report.Report{Verdict: finding.Count(len(rules.All()), "rule") + "."}
 		for _, topic := range group.By(rules.All(), func(r rules.Rule) string { return r.Topic }) {
@@ -90,7 +91,7 @@ func (c *command) explain(_ context.Context, args []string) error {
 	if r := termReport(id); r != nil && !ok {
 		return c.finish(r, nil, false, outcome{})
 	}
-	if r := c.commandReport(id); r != nil && !ok {
+	if r := commandReport(c, id); r != nil && !ok {
 		return c.finish(r, nil, false, outcome{})
 	}
 	if !ok {

@@ -37,12 +37,12 @@ func (o *getOptions) printImages(ctx context.Context, names []string, template p
 	if err := o.finish(r, data, false, outcome{}); err != nil {
 		return err
 	}
-	return o.reportLeftOut(apps)
+	return reportLeftOut(&o.command, apps)
 }
 
 // readImages renders the selected apps: in a values repo those that have an Application, and elsewhere as render does.
 func (o *getOptions) readImages(ctx context.Context, names []string) ([]output.App, error) {
-	renderer := o.previewOptions(o.charts, o.argo)
+	renderer := previewOptions(&o.command, o.charts, o.argo)
 	if dir, err := findRepo(o.repo.dir); err != nil || !hasPlatformFiles(dir) {
 		return renderer.export(ctx, names, output.Options{Form: output.Images, Namespace: o.namespace})
 	}

@@ -38,7 +38,7 @@ func (o *getOptions) printWorkloads(ctx context.Context, names []string, templat
 	for _, a := range list.LeftOut {
 		leftOut = append(leftOut, output.App{Name: a.App, Problem: a.Reason, Advice: a.Advice, Fails: a.Broken})
 	}
-	return o.reportLeftOut(leftOut)
+	return reportLeftOut(&o.command, leftOut)
 }
 
 // readWorkloads renders the selected apps, and returns their containers.

@@ -144,3 +144,11 @@ func (c *command) withPush(out outcome, branch move.Branch, pushed *gitrepo.Push
 	out.idle = false // A push counts as work, even without a new commit.
 	return out
 }
+
+// stepAfterPush returns the command that follows a push into the cluster, or "" outside App Platform.
+func (c *command) stepAfterPush() finding.Advice {
+	if c.argoRoot != "" {
+		return ""
+	}
+	return statusCommand()
+}

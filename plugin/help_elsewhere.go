@@ -1,9 +1,7 @@
 package plugin
 
 import (
-	"cmp"
 	"context"
-	"errors"
 
 	"github.com/spf13/cobra"
 
@@ -55,29 +53,4 @@ func insteadOfDiff(args []string) finding.Advice {
 	}
 	return "no command compares two apps, but " + finding.Command("kubectl apl set image --from SOURCE --app TARGET") +
 		" shows the images that differ, and " + finding.Command("kubectl apl render APP") + " prints all objects of one"
-}
-
-// needsEnvironments makes a command of chart say what to do in an Argo CD repository that has no environments. That comes before
-// its other errors, which would only lead to further ones.
-func (o *chartOptions) needsEnvironments(cmd *cobra.Command) *cobra.Command {
-	refusal := func() error {
-		ctx := cmp.Or(cmd.Context(), context.Background()) // A program can check the arguments without running the command.
-		file, err := o.readInputs()
-		hasEnvironments := !o.inputs.Empty() || file.Inputs["defaults"].Value != ""
-		if err != nil || hasEnvironments || o.findArgoRepo(ctx) == "" {
-			return nil //nolint:nilerr // The command reports an invalid .apl.yaml.
-		}
-		return finding.Errorf("chart %s is for the environments of --defaults, --apps and --tenants, and none is set; %s", cmd.Name(), changeChartVersion())
-	}
-	checkArgs := cmd.Args
-	cmd.Args = func(cmd *cobra.Command, args []string) error {
-		if err := refusal(); err != nil {
-			return err
-		}
-		return checkArgs(cmd, args)
-	}
-	cmd.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error { // The flags after a wrong one have not been read.
-		return errors.Join(cmd.Parent().FlagErrorFunc()(cmd, err), refusal())
-	})
-	return cmd
 }

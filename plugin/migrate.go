@@ -312,7 +312,7 @@ func (o *migrateOptions) describe(result move.MigrateResult, err error) outcome 
 	}
 	hasUnpushedArtifacts := result.Pushed == nil && plan.Commit != "" && plan.Artifacts != nil
 	if hasUnpushedArtifacts {
-		ending.next = o.holdStep()
+		ending.next = holdStep(&o.command)
 	}
 	// The next step needs --fix-root-app if that would prevent a stall, and --push if the dry run had only the former.
 	needsFixAndPush := result.OffersFix || (o.fixRootApp && !o.push)

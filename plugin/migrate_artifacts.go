@@ -20,7 +20,7 @@ const adoptTime = 10 * time.Minute
 
 // holdStep returns the advice to run migrate --artifacts --hold before the push. That command stops the auto-sync of
 // the -artifacts Applications.
-func (c *command) holdStep() finding.Advice {
+func holdStep(c *command) finding.Advice {
 	text := "before you push, pause apl-operator and run: " + finding.Command("kubectl apl migrate --artifacts --hold")
 	for _, name := range []string{"releases", "helmfile"} {
 		if f := c.cmd.Flag(name); f.Changed {

@@ -59,14 +59,6 @@ func (p purpose) clone() *gitrepo.Repo {
 	return p.head()
 }
 
-// isArgoRepo reports whether the command runs in an Argo CD repository that is no values repo, and sets c.argoRoot.
-func (c *command) isArgoRepo(ctx context.Context) bool {
-	if c.argoRoot == "" {
-		c.argoRoot = c.findArgoRepo(ctx)
-	}
-	return c.argoRoot != ""
-}
-
 // open opens a values repo or another Argo CD repository, and refuses the flags of the other kind. It also returns the names of
 // the purpose, with each workload or pod replaced by its app. The caller must close the repo.
 func (o *repoOptions) open(ctx context.Context, p purpose) (appedit.Repo, []string, error) {
@@ -135,7 +127,7 @@ func (o *repoOptions) openPlatformApps(ctx context.Context, tree *repotree.Tree,
 	if err != nil {
 		return repo, nil, err
 	}
-	if err := o.refuseAddOnFlags(files); err != nil {
+	if err := refuseAddOnFlags(&o.command, files); err != nil {
 		return repo, nil, err
 	}
 	apps, err = o.appsFor(ctx, tree, p.names) // This comes before the cluster is asked, because it can clear -n.
@@ -241,7 +233,7 @@ func (o *repoOptions) openIndex(ctx context.Context, tree *repotree.Tree, p purp
 	if err != nil {
 		return nil, err
 	}
-	options := o.previewOptions(o.charts, o.argo)
+	options := previewOptions(&o.command, o.charts, o.argo)
 	options.base.schemaDir = o.schemaDir
 	opened, err := options.openPreview(ctx, source.OpenWorkTree)
 	if err != nil {
@@ -268,22 +260,6 @@ func (o *repoOptions) openIndex(ctx context.Context, tree *repotree.Tree, p purp
 	return index, nil
 }
 
-// rootFlags returns the typed flags with which the next command finds the same apps. In a values repo, they mean something else.
-func (c *command) rootFlags() []string {
-	if c.argoRoot == "" {
-		return typedFlags(c.cmd.Flags(), argoVersionFlag)
-	}
-	return typedFlags(c.cmd.Flags(), "filename", "repo-map", "kube-version", "api-versions", argoVersionFlag)
-}
-
-// stepAfterPush returns the command that follows a push into the cluster, or "" outside App Platform.
-func (c *command) stepAfterPush() finding.Advice {
-	if c.argoRoot != "" {
-		return ""
-	}
-	return statusCommand()
-}
-
 // undoCommand returns the command that takes back a pushed edit.
 func (o *valuesOptions) undoCommand(commit string, edits *appedit.Edits) finding.Advice {
 	if !edits.AreOfPlatform() {
@@ -297,7 +273,7 @@ func (o *valuesOptions) undoCommand(commit string, edits *appedit.Edits) finding
 }
 
 // notSetAnywhere says that no layer of one or several apps has a key to take back.
-func (c *command) notSetAnywhere(several bool) string {
+func notSetAnywhere(c *command, several bool) string {
 	switch {
 	case c.argoRoot != "":
 		return "no value file or inline value sets this"

@@ -80,7 +80,7 @@ func (o *renderOptions) run(ctx context.Context, names []string) error {
 		o.warnOfStandIns(apps)
 	}
 	o.warnOfMasks(apps)
-	return o.reportLeftOut(apps)
+	return reportLeftOut(&o.command, apps)
 }
 
 func (o *renderOptions) printDocuments(apps []output.App) error {
@@ -134,7 +134,7 @@ func appsWith(apps []output.App, matches func(output.Document) bool) string {
 }
 
 // reportLeftOut prints the caveats and the apps that are left out, each cause once. Its error sets the exit code.
-func (c *command) reportLeftOut(apps []output.App) error {
+func reportLeftOut(c *command, apps []output.App) error {
 	type remark struct {
 		app  string
 		text finding.Advice

@@ -116,3 +116,21 @@ func (c *command) withOtherRepos(err error) error {
 	const text = "no values repo here, and no other git repository with Argo CD Applications; run the command in a clone, or pass --repo"
 	return rewordedError{cause: err, text: strings.Replace(err.Error(), errNoRepo.Error(), text, 1)}
 }
+
+// isArgoRepo reports whether the command runs in an Argo CD repository that is no values repo, and sets c.argoRoot.
+func (c *command) isArgoRepo(ctx context.Context) bool {
+	if c.argoRoot == "" {
+		c.argoRoot = c.findArgoRepo(ctx)
+	}
+	return c.argoRoot != ""
+}
+
+// refuseArgoFlags returns an error if one of some flags is set in a values repo.
+func (c *command) refuseArgoFlags(names ...string) error {
+	for _, name := range names {
+		if c.cmd.Flags().Changed(name) {
+			return fmt.Errorf("--%s is not for a values repo of App Platform; leave it out", name)
+		}
+	}
+	return nil
+}

@@ -33,14 +33,6 @@ func (o *repoOptions) objectNamespace() string {
 	return ""
 }
 
-// releaseNamespace clears the value of -n in the connection flags. Call it after -n has served as the namespace of a
-// workload, so that --wait does not look for Argo CD in that namespace.
-func (c *command) releaseNamespace() {
-	if c.connection != nil {
-		*c.connection.flags.Namespace = ""
-	}
-}
-
 // appsFor replaces each name of a workload or pod with the name of its app in a values repo. Other names stay as they are,
 // so the caller reports the unknown ones.
 func (o *repoOptions) appsFor(ctx context.Context, tree *repotree.Tree, names []string) ([]string, error) {

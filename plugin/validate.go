@@ -336,7 +336,7 @@ func (o *validateOptions) pathsOf(ctx context.Context, t *repotree.Tree, name st
 	if err != nil {
 		return nil, err
 	}
-	apps, err := o.previewOptions(o.charts, argoFlags{}).appsOfObjects(ctx, []string{name})
+	apps, err := previewOptions(&o.command, o.charts, argoFlags{}).appsOfObjects(ctx, []string{name})
 	if err != nil {
 		return nil, err
 	}

@@ -21,7 +21,7 @@ func (o *validateOptions) checkValuesRepo(ctx context.Context, in check.Input, t
 	if err != nil {
 		return nil, err
 	}
-	if err := o.refuseAddOnFlags(files); err != nil {
+	if err := refuseAddOnFlags(&o.command, files); err != nil {
 		return nil, err
 	}
 	if !inventory.HasAddOns(files.Files) {

@@ -60,7 +60,7 @@ func (o *validateOptions) runInArgoRepo(ctx context.Context, names []string) err
 // checkApps renders and checks the selected apps with one version of Helm. In a values repo, those are among its add-ons.
 func (o *validateOptions) checkApps(ctx context.Context, tree *repotree.Tree, settings *config.Config, names []string) (*check.Result, error) {
 	flags := argoFlags{filenames: o.filenames, repos: o.argo.repos, target: o.target}
-	options := o.previewOptions(o.charts, flags)
+	options := previewOptions(&o.command, o.charts, flags)
 	options.repo.dir = tree.Dir
 	options.base.schemaDir = o.schemaDir
 	p, err := options.openPreview(ctx, o.openChanges)

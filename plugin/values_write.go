@@ -124,7 +124,7 @@ func (o *valuesOptions) unchanged(edits *appedit.Edits) outcome {
 	case sets:
 		return outcome{text: "Nothing to do: the app already has these values."}
 	}
-	return outcome{text: "Nothing to do: " + o.notSetAnywhere(several) + "."}
+	return outcome{text: "Nothing to do: " + notSetAnywhere(&o.command, several) + "."}
 }
 
 // writeEdit gets the consent that an edit needs, writes the edit, and prints the outcome. r is the report of the edit. It is
