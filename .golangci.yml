@@ -103,7 +103,8 @@ linters:
           deny: [{pkg: github.com/go-git, desc: *confined}]
         client-go:
           files:
-            - "${config-path}/{cmd/kubectl-apl,config,internal,pkg,plugin/printer}/**"
+            - "${config-path}/{cmd/kubectl-apl,config,internal,pkg}/**"
+            - "**/plugin/cli/print*.go"
             - "!**/internal/instances/run/**"
             - "!**/internal/cluster/*.go"
             - "!**/internal/controller/*.go"
@@ -133,7 +134,7 @@ linters:
           files: [$all, "!**/*_windows.go"]
           deny: [{pkg: unsafe, desc: "use a library's public API; only a system call on Windows may need unsafe"}]
         cobra:
-          files: ["${config-path}/{config,internal,pkg,plugin/printer,webhook}/**"]
+          files: ["${config-path}/{config,internal,pkg,webhook}/**", "**/plugin/cli/print*.go"]
           deny: [{pkg: github.com/spf13/cobra, desc: *confined}, {pkg: github.com/spf13/pflag, desc: *confined}]
         # A new dependency is a line here, and its reason a line in docs/design/dependencies.md.
         dependencies:

@@ -14,10 +14,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 func TestEveryReaderOfChartsTakesFetchAndOffline(t *testing.T) {
-	commands := plugin.NewCmdRoot(plugin.Streams{}, plugin.Env{}).Commands()
+	commands := plugin.NewCmdRoot(cli.Streams{}, cli.Env{}).Commands()
 	for ; len(commands) > 0; commands = commands[1:] {
 		cmd := commands[0]
 		commands = append(commands, cmd.Commands()...)

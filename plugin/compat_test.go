@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/kubectl-apl/kubectl-apl/plugin"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 // Every command and flag of each release is still there, with its shorthand, type and defaults.
@@ -30,7 +31,7 @@ func TestReleasedFlags(t *testing.T) {
 			visit(sub)
 		}
 	}
-	visit(plugin.NewCmdRoot(plugin.Streams{}, plugin.Env{}))
+	visit(plugin.NewCmdRoot(cli.Streams{}, cli.Env{}))
 
 	for _, release := range []string{"4d0978c7", "b4f57be9"} {
 		file := "../testdata/compat/" + release + "/flags.txt"

@@ -16,6 +16,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/kubectl-apl/kubectl-apl/plugin"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 // everyCommand calls visit for each command that does something itself.
@@ -30,7 +31,7 @@ func everyCommand(t *testing.T, visit func(t *testing.T, cmd *cobra.Command)) {
 			walk(below)
 		}
 	}
-	walk(plugin.NewCmdRoot(plugin.Streams{}, plugin.Env{}))
+	walk(plugin.NewCmdRoot(cli.Streams{}, cli.Env{}))
 }
 
 // Shells offer the files of the working directory for an argument of which nobody says what it is.
@@ -93,8 +94,8 @@ func TestCompletionDoesNotWait(t *testing.T) {
 	defer close(done)
 	var out, errOut bytes.Buffer
 	code := runInProcess(t.Context(), []string{"__complete", "migrate", "--server", server.URL, "--token", "t", "--request-timeout", "24h", ""},
-		plugin.Streams{In: strings.NewReader(""), Out: &out, ErrOut: &errOut},
-		plugin.Env{Lookup: func(string) (string, bool) { return "", false }, Now: time.Now})
+		cli.Streams{In: strings.NewReader(""), Out: &out, ErrOut: &errOut},
+		cli.Env{Lookup: func(string) (string, bool) { return "", false }, Now: time.Now})
 	if code != plugin.ExitDone || out.String() != ":4\n" {
 		t.Errorf("exit code %d, printed %q; wanted nothing to be offered", code, out.String())
 	}
@@ -109,7 +110,7 @@ func TestArguments(t *testing.T) {
 		"/usr/local/bin/kubectl_complete-apl": {"__complete", "migrate", ""},
 		"bin/Kubectl_Complete-APL.EXE":        {"__complete", "migrate", ""},
 	} {
-		if diff := cmp.Diff(want, plugin.Arguments([]string{name, "migrate", ""})); diff != "" {
+		if diff := cmp.Diff(want, cli.Arguments([]string{name, "migrate", ""})); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"golang.org/x/term"
 
 	"github.com/kubectl-apl/kubectl-apl/plugin"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 const (
@@ -36,7 +37,7 @@ var (
 
 // runCheckingAdvice runs the plugin, and fails if a fix, Next or Undo line has prose after a command. It does not read a
 // terminal, where lines wrap.
-func runCheckingAdvice(streams plugin.Streams, run func(plugin.Streams) int) int {
+func runCheckingAdvice(streams cli.Streams, run func(cli.Streams) int) int {
 	var out, errOut strings.Builder
 	if !term.IsTerminal(int(os.Stdout.Fd())) {
 		streams.Out = io.MultiWriter(streams.Out, &out)
@@ -79,7 +80,7 @@ func isGlued(line string) bool {
 	if !isOurs {
 		return false
 	}
-	cmd, rest, err := plugin.NewCmdRoot(plugin.Streams{}, plugin.Env{}).Find(strings.Fields(arguments))
+	cmd, rest, err := plugin.NewCmdRoot(cli.Streams{}, cli.Env{}).Find(strings.Fields(arguments))
 	if err != nil {
 		return true
 	}

@@ -33,7 +33,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
-	"github.com/kubectl-apl/kubectl-apl/plugin"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 var (
@@ -114,8 +114,8 @@ func testRun(t *testing.T, c *testcluster.Cluster, user string) {
 			defer interrupt()
 			var out, errOut bytes.Buffer
 			args := append(strings.Fields("run target "+tc.flags), "--kubeconfig", tc.job.serve(t, c, user, interrupt))
-			code := runInProcess(ctx, args, plugin.Streams{Out: &out, ErrOut: &errOut},
-				plugin.Env{Now: time.Now, Lookup: func(string) (string, bool) { return "", false }})
+			code := runInProcess(ctx, args, cli.Streams{Out: &out, ErrOut: &errOut},
+				cli.Env{Now: time.Now, Lookup: func(string) (string, bool) { return "", false }})
 			if code != tc.code || out.String() != tc.out || !regexp.MustCompile(tc.errOut).Match(errOut.Bytes()) {
 				t.Errorf("got %d, %q, %q; want %d, %q, %q", code, &out, &errOut, tc.code, tc.out, tc.errOut)
 			}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/plugin"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 // TestInterruptedPush holds that whoever interrupts a push is told that the commit stands, and that the remote may
@@ -48,7 +49,7 @@ func TestInterruptedPush(t *testing.T) {
 	code := runInProcess(ctx, []string{
 		"migrate", "docs/wiki", "-f", filepath.Join(platform, "live"), "--releases", filepath.Join(platform, "releases.json"),
 		"--managed", filepath.Join(platform, "managed"), "--charts", platform, "--repo", repo, "--backup=none", "--push",
-	}, plugin.Streams{In: strings.NewReader(""), Out: &out, ErrOut: &errOut}, plugin.Env{
+	}, cli.Streams{In: strings.NewReader(""), Out: &out, ErrOut: &errOut}, cli.Env{
 		Now: time.Now, Lookup: func(name string) (string, bool) { value, set := environment[name]; return value, set },
 	})
 	isUncertain := strings.Contains(errOut.String(), "is kept locally, and origin/main") && strings.Contains(errOut.String(), "may have it")

@@ -12,6 +12,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"github.com/kubectl-apl/kubectl-apl/plugin"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 var (
@@ -67,7 +68,7 @@ func shellWords(ts *testscript.TestScript, line string) []string {
 // asDryRun returns the arguments of a command that writes nothing and ends by itself. It returns nil for a command that
 // opens an editor.
 func asDryRun(args []string) []string {
-	cmd, _, err := plugin.NewCmdRoot(plugin.Streams{}, plugin.Env{}).Find(args)
+	cmd, _, err := plugin.NewCmdRoot(cli.Streams{}, cli.Env{}).Find(args)
 	switch {
 	case err != nil:
 		return args

@@ -10,11 +10,12 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/plugin"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 // runInProcess is like plugin.Main, but keeps the command from tuning the garbage collector. A command's memory limit is
 // meant for one run. With the heap of many tests, it would make the collector run all the time.
-func runInProcess(ctx context.Context, args []string, streams plugin.Streams, env plugin.Env) int {
+func runInProcess(ctx context.Context, args []string, streams cli.Streams, env cli.Env) int {
 	const limitForAllTests = 2 << 30
 	debug.SetMemoryLimit(limitForAllTests)
 	lookup := env.Lookup

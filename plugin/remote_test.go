@@ -13,7 +13,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/chartserver"
-	"github.com/kubectl-apl/kubectl-apl/plugin"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 // remoteRepo is a repository with remote charts, and a chart cache that starts empty.
@@ -45,7 +45,7 @@ func (r *remoteRepo) expect(t *testing.T, command string, code int, pattern stri
 	args := append(strings.Fields(command), "--repo", r.dir, "--charts-cache", r.cache)
 	ctx := fetch.WithRun(t.Context(), &fetch.Run{SilenceLimit: r.silenceLimit})
 	var out bytes.Buffer
-	got := runInProcess(ctx, args, plugin.Streams{In: strings.NewReader(""), Out: &out, ErrOut: &out}, plugin.Env{Now: time.Now, Lookup: lookup})
+	got := runInProcess(ctx, args, cli.Streams{In: strings.NewReader(""), Out: &out, ErrOut: &out}, cli.Env{Now: time.Now, Lookup: lookup})
 	if got != code || !regexp.MustCompile(pattern).MatchString(strings.Join(strings.Fields(out.String()), " ")) {
 		t.Errorf("%s: exit code %d, want %d and %q:\n%s", command, got, code, pattern, &out)
 	}

@@ -23,6 +23,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 // actors are commands of scripts that do to a cluster what the programs of a platform do:
@@ -79,9 +80,9 @@ func actors(t *testing.T, c *testcluster.Cluster) map[string]func(ts *testscript
 			ctx, cancel := context.WithCancel(t.Context())
 			defer cancel()
 			log := &interrupting{interrupt: cancel}
-			env := plugin.Env{Now: time.Now, Lookup: func(name string) (string, bool) { return ts.Getenv(name), ts.Getenv(name) != "" }}
+			env := cli.Env{Now: time.Now, Lookup: func(name string) (string, bool) { return ts.Getenv(name), ts.Getenv(name) != "" }}
 			args = append(args, "--kubeconfig", ts.Getenv("KUBECONFIG"))
-			if code := runInProcess(ctx, args[1:], plugin.Streams{In: strings.NewReader(""), Out: io.Discard, ErrOut: log}, env); code != plugin.ExitFailed {
+			if code := runInProcess(ctx, args[1:], cli.Streams{In: strings.NewReader(""), Out: io.Discard, ErrOut: log}, env); code != plugin.ExitFailed {
 				ts.Fatalf("it ended with %d:\n%s", code, log.text.String())
 			}
 			ts.Check(os.WriteFile(ts.MkAbs(args[0]), []byte(log.text.String()), 0o600))

@@ -1,5 +1,5 @@
-// Package plugin implements the commands of kubectl apl. A command parses its flags, calls a workflow or a package in
-// pkg, and prints the report. The domain logic is in those packages.
+// Package plugin is the root command of kubectl apl. Its subcommands are in the packages apps and platform. A command parses its
+// flags, makes one call into internal/, and prints the report.
 package plugin
 
 import (
@@ -14,6 +14,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/runner"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/plugin/apps"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
+	"github.com/kubectl-apl/kubectl-apl/plugin/platform"
 )
 
 // Exit codes. They follow kubectl diff.
@@ -25,42 +28,42 @@ const (
 
 // Main runs the command with the given arguments, which exclude the program's name. It returns the exit code, and
 // prints any error to streams.ErrOut. It also reconfigures the process's standard logger and garbage collector.
-func Main(ctx context.Context, args []string, streams Streams, env Env) int {
+func Main(ctx context.Context, args []string, streams cli.Streams, env cli.Env) int {
 	if slices.Equal(args, []string{runner.WorkerArgument}) {
 		return runner.Serve(streams.In, streams.Out)
 	}
-	streams.ErrOut = newProgressWriter(streams.ErrOut, env)
+	streams.ErrOut = cli.NewProgressWriter(streams.ErrOut, env)
 	defer streams.Quiet()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	limitMemory(ctx, env)
-	showHelmWarnings(streams.ErrOut)
-	ctx = fetch.WithRun(ctx, &fetch.Run{Progress: streams.fetchProgress(ctx)})
+	cli.LimitMemory(ctx, env)
+	cli.ShowHelmWarnings(streams.ErrOut)
+	ctx = fetch.WithRun(ctx, &fetch.Run{Progress: streams.FetchProgress(ctx)})
 
 	env.Args = args
 	root := NewCmdRoot(streams, env)
 	root.SetArgs(args)
-	err := insteadOfCommand(ctx, args)
+	err := cli.InsteadOfCommand(ctx, args)
 	if err == nil {
 		err = root.ExecuteContext(ctx)
 	}
-	switch code, isJobCode := errors.AsType[exitCodeError](err); {
+	switch code, isJobCode := errors.AsType[platform.ExitCodeError](err); {
 	case isJobCode:
 		return int(code)
 	case err == nil:
 		return ExitDone
-	case errors.Is(err, errFindings):
+	case errors.Is(err, cli.ErrFindings):
 		return ExitFinding
 	}
 	if errors.Is(err, context.Canceled) && !errors.Is(err, gitrepo.ErrNotPushed) { // keep a "not pushed" error
 		err = errors.New("interrupted")
 	}
-	fmt.Fprint(streams.ErrOut, fitMessage(streams.ErrOut, "error: "+finding.Visible(err.Error())))
+	fmt.Fprint(streams.ErrOut, cli.FitMessage(streams.ErrOut, "error: "+finding.Visible(err.Error())))
 	return ExitFailed
 }
 
 // NewCmdRoot returns the command kubectl apl.
-func NewCmdRoot(streams Streams, env Env) *cobra.Command {
+func NewCmdRoot(streams cli.Streams, env cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "kubectl-apl",
 		Short: "Change the apps of Argo CD through git, and see each change before it syncs",
@@ -82,29 +85,29 @@ func NewCmdRoot(streams Streams, env Env) *cobra.Command {
 	cmd.SetIn(streams.In)
 	cmd.SetOut(streams.Out)
 	cmd.SetErr(streams.ErrOut)
-	setUpHelp(cmd)
-	connection := newConnection(cmd)
-	defer completeFlags(cmd, connection) // runs after all commands are added
+	cli.SetUpHelp(cmd)
+	connection := cli.NewConnection(cmd)
+	defer cli.CompleteFlags(cmd, connection) // runs after all commands are added
 	cmd.PersistentFlags().Bool("no-pager", false, "do not show long output in a pager")
 	cmd.InitDefaultVersionFlag()
 	if flag := cmd.Flags().Lookup("version"); flag != nil {
-		flag.Annotations[rare] = nil // the help lists the version command
+		flag.Annotations[cli.Rare] = nil // the help lists the version command
 	}
-	addGroup(cmd, "Change an app and check the change, in any Argo CD repository", newCmdGet(streams, env), newCmdValues(streams, env, connection),
-		newCmdSet(streams, env, connection), newCmdWhy(streams, env), newCmdEdit(streams, env, connection),
-		NewCmdDiff(streams, env, connection), newCmdRender(streams, env, connection), NewCmdValidate(streams, env),
-		newCmdExplain(streams, env))
-	addGroup(cmd, "Move Akamai App Platform to git, and operate it", NewCmdMigrate(streams, env, connection),
-		NewCmdStatus(streams, env, connection), newCmdHistory(streams, env), newCmdUndo(streams, env, connection),
-		NewCmdRollback(streams, env, connection), newCmdController(streams, env, connection), NewCmdWebhook(streams),
-		newCmdReconcile(streams, env, connection), newCmdSuspend(streams, env, connection),
-		newCmdResume(streams, env, connection), NewCmdRemove(streams, env, connection),
-		NewCmdExport(streams, env, connection))
-	cmd.AddCommand(NewCmdSubmit(streams, env, connection), NewCmdCollect(streams, env, connection),
-		NewCmdSchema(streams, env, connection), newCmdRecord(streams, env, connection), NewCmdSettings(streams, env),
-		NewCmdArtifacts(streams, env, connection), NewCmdBootstrap(streams, env, connection),
-		NewCmdHandoff(streams, env, connection), newCmdChart(streams, env, connection), newCmdRun(streams, env, connection),
-		newCmdOptions(), NewCmdVersion(streams, env))
-	suggestCommands(cmd)
+	cli.AddGroup(cmd, "Change an app and check the change, in any Argo CD repository", apps.NewCmdGet(streams, env), apps.NewCmdValues(streams, env, connection),
+		apps.NewCmdSet(streams, env, connection), apps.NewCmdWhy(streams, env), apps.NewCmdEdit(streams, env, connection),
+		apps.NewCmdDiff(streams, env, connection), apps.NewCmdRender(streams, env, connection), apps.NewCmdValidate(streams, env),
+		apps.NewCmdExplain(streams, env))
+	cli.AddGroup(cmd, "Move Akamai App Platform to git, and operate it", platform.NewCmdMigrate(streams, env, connection),
+		platform.NewCmdStatus(streams, env, connection), apps.NewCmdHistory(streams, env), apps.NewCmdUndo(streams, env, connection),
+		platform.NewCmdRollback(streams, env, connection), platform.NewCmdController(streams, env, connection), platform.NewCmdWebhook(streams),
+		platform.NewCmdReconcile(streams, env, connection), platform.NewCmdSuspend(streams, env, connection),
+		platform.NewCmdResume(streams, env, connection), platform.NewCmdRemove(streams, env, connection),
+		platform.NewCmdExport(streams, env, connection))
+	cmd.AddCommand(platform.NewCmdSubmit(streams, env, connection), platform.NewCmdCollect(streams, env, connection),
+		platform.NewCmdSchema(streams, env, connection), platform.NewCmdRecord(streams, env, connection), platform.NewCmdSettings(streams, env),
+		platform.NewCmdArtifacts(streams, env, connection), platform.NewCmdBootstrap(streams, env, connection),
+		platform.NewCmdHandoff(streams, env, connection), platform.NewCmdChart(streams, env, connection), platform.NewCmdRun(streams, env, connection),
+		cli.NewCmdOptions(), platform.NewCmdVersion(streams, env))
+	cli.SuggestCommands(cmd)
 	return cmd
 }

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/plugin"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 // packed packs a chart as Helm does.
@@ -64,9 +65,9 @@ func TestSchemaDiffOfARepository(t *testing.T) {
 	t.Chdir(t.TempDir()) // no values repo here
 	run := func(args ...string) (code int, out, errOut string) {
 		var stdout, stderr bytes.Buffer
-		env := plugin.Env{Lookup: func(string) (string, bool) { return "", false }, Now: time.Now}
+		env := cli.Env{Lookup: func(string) (string, bool) { return "", false }, Now: time.Now}
 		code = runInProcess(context.Background(), append([]string{"schema", "diff", "--chart-repo", server.URL, "--charts-cache", cache}, args...),
-			plugin.Streams{In: strings.NewReader(""), Out: &stdout, ErrOut: &stderr}, env)
+			cli.Streams{In: strings.NewReader(""), Out: &stdout, ErrOut: &stderr}, env)
 		return code, stdout.String(), stderr.String()
 	}
 	for name, c := range map[string]struct {

@@ -17,7 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
-	"github.com/kubectl-apl/kubectl-apl/plugin"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 // publish runs kubectl apl schema publish, and returns both streams.
@@ -25,8 +25,8 @@ func publish(t *testing.T, args ...string) (code int, output string) {
 	t.Helper()
 	var out, errOut bytes.Buffer
 	code = runInProcess(context.Background(), append([]string{"schema", "publish"}, args...),
-		plugin.Streams{In: strings.NewReader(""), Out: &out, ErrOut: &errOut},
-		plugin.Env{Lookup: os.LookupEnv, Now: time.Now, Version: "v0.0.0-test"})
+		cli.Streams{In: strings.NewReader(""), Out: &out, ErrOut: &errOut},
+		cli.Env{Lookup: os.LookupEnv, Now: time.Now, Version: "v0.0.0-test"})
 	return code, out.String() + errOut.String()
 }
 

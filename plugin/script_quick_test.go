@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/plugin"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 // quickScripts returns the scripts that make test runs: each that has a name of one word, and the shortest one for each
@@ -33,8 +34,8 @@ func quickScripts(t *testing.T, files []string) (quick []string) {
 	}
 	byLength := slices.Clone(files)
 	slices.SortStableFunc(byLength, func(a, b string) int { return cmp.Compare(len(texts[a]), len(texts[b])) })
-	root := plugin.NewCmdRoot(plugin.Streams{In: strings.NewReader(""), Out: io.Discard, ErrOut: io.Discard},
-		plugin.Env{Lookup: func(string) (string, bool) { return "", false }, Now: time.Now})
+	root := plugin.NewCmdRoot(cli.Streams{In: strings.NewReader(""), Out: io.Discard, ErrOut: io.Discard},
+		cli.Env{Lookup: func(string) (string, bool) { return "", false }, Now: time.Now})
 	for _, command := range append(commandLines(root, "kubectl-apl"), "kubectl-apl diff --base") {
 		succeeds := regexp.MustCompile(`(?m)^(exits [01]|exec) ` + command + `( |$)`)
 		runsIt := func(file string) bool { return succeeds.MatchString(texts[file]) }

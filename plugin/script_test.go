@@ -27,6 +27,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/render/runner"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 // The scripts in testdata/script are what users type and what they see. One of them runs with
@@ -66,7 +67,7 @@ func TestMain(m *testing.M) {
 		os.Exit(runPlugin(os.Args[1:]))
 	}
 	apl := func() {
-		code := runPlugin(plugin.Arguments(os.Args))
+		code := runPlugin(cli.Arguments(os.Args))
 		err := reportPeakMemory()
 		if err != nil {
 			fmt.Fprintln(os.Stderr, "report the peak memory:", err)
@@ -95,9 +96,9 @@ func runPluginWith(worker string, args []string) int {
 		Settings: []debug.BuildSetting{{Key: "vcs.revision", Value: "5eed"}, {Key: "vcs.time", Value: "2026-10-05T09:00:00Z"}, {Key: "vcs.modified", Value: "true"}},
 		Deps:     []*debug.Module{{Path: "helm.sh/helm/v3", Version: "v3.0.0"}, {Path: "k8s.io/client-go", Version: "v0.1.0"}},
 	}
-	env := plugin.Env{Lookup: os.LookupEnv, Now: time.Now, Version: "v0.0.0-script", Build: built, Executable: worker}
-	streams := plugin.Streams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr}
-	run := func(streams plugin.Streams) int { return plugin.Main(context.Background(), args, streams, env) }
+	env := cli.Env{Lookup: os.LookupEnv, Now: time.Now, Version: "v0.0.0-script", Build: built, Executable: worker}
+	streams := cli.Streams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr}
+	run := func(streams cli.Streams) int { return plugin.Main(context.Background(), args, streams, env) }
 	isWorker := slices.Equal(args, []string{runner.WorkerArgument})
 	if os.Getenv(checksAdvice) == "" || isWorker || printsYAML.MatchString(strings.Join(args, " ")) {
 		return run(streams)
@@ -308,7 +309,7 @@ func sameData(ts *testscript.TestScript, neg bool, args []string) {
 // that is a comment.
 func examples(ts *testscript.TestScript, neg bool, args []string) {
 	usage(ts, neg, len(args) == 2, "examples COMMAND COUNT")
-	root := plugin.NewCmdRoot(plugin.Streams{}, plugin.Env{})
+	root := plugin.NewCmdRoot(cli.Streams{}, cli.Env{})
 	cmd, _, err := root.Find(strings.Fields(args[0]))
 	ts.Check(err)
 	var scripts []string
@@ -340,7 +341,7 @@ func TestEveryExampleRuns(t *testing.T) {
 		}
 		all.Write(data)
 	}
-	for _, cmd := range plugin.NewCmdRoot(plugin.Streams{}, plugin.Env{}).Commands() {
+	for _, cmd := range plugin.NewCmdRoot(cli.Streams{}, cli.Env{}).Commands() {
 		if !cmd.HasExample() || !strings.Contains(all.String(), "\nexamples "+cmd.Name()+" ") {
 			t.Errorf("command %s: no example, or no script that runs it", cmd.Name())
 		}

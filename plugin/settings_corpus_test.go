@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 // TestSettingsOfCorpus gathers the settings of a recorded platform: the one literal secret is refused first, then excepted;
@@ -39,8 +40,8 @@ func TestSettingsOfCorpus(t *testing.T) {
 		t.Helper()
 		var out, errOut bytes.Buffer
 		code := runInProcess(context.Background(), append([]string{"settings", "migrate", "--repo", dir, "--releases", filepath.Join(corpus, "releases.json")}, args...),
-			plugin.Streams{In: strings.NewReader(""), Out: &out, ErrOut: &errOut},
-			plugin.Env{Now: time.Now, Lookup: func(name string) (string, bool) { value, ok := env[name]; return value, ok }})
+			cli.Streams{In: strings.NewReader(""), Out: &out, ErrOut: &errOut},
+			cli.Env{Now: time.Now, Lookup: func(name string) (string, bool) { value, ok := env[name]; return value, ok }})
 		if code != want {
 			t.Fatalf("%v: exit code %d\n%s%s", args, code, &out, &errOut)
 		}

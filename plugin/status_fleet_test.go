@@ -23,6 +23,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 // fleetSecret is in every credential of these tests. No output may show it.
@@ -244,8 +245,8 @@ func TestFleetInterruptedPrintsNoVerdict(t *testing.T) {
 	f.add("hangs", func(w http.ResponseWriter, r *http.Request) { interrupt(); hangs(w, r) })
 	var out, errOut bytes.Buffer
 	code := runInProcess(ctx, []string{"status", "--all-contexts", "--request-timeout=24h", "--kubeconfig", f.write()},
-		plugin.Streams{In: io.MultiReader(), Out: &out, ErrOut: &errOut},
-		plugin.Env{Now: time.Now, Lookup: func(string) (string, bool) { return "", false }})
+		cli.Streams{In: io.MultiReader(), Out: &out, ErrOut: &errOut},
+		cli.Env{Now: time.Now, Lookup: func(string) (string, bool) { return "", false }})
 	if code != plugin.ExitFailed || out.Len() > 0 || errOut.String() != "error: interrupted\n" {
 		t.Errorf("exit code %d:\n%s%s", code, &out, &errOut)
 	}

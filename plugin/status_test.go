@@ -19,6 +19,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 // heard is an output that somebody waits for.
@@ -54,8 +55,8 @@ func testStatusWatch(t *testing.T, c *testcluster.Cluster) {
 	defer interrupt()
 	out, ended := &heard{}, make(chan int)
 	go func() {
-		ended <- runInProcess(ctx, []string{"status", "--watch", "--kubeconfig", c.Kubeconfig(t)}, plugin.Streams{In: strings.NewReader(""), Out: out, ErrOut: io.Discard},
-			plugin.Env{Now: time.Now, Lookup: func(string) (string, bool) { return "", false }})
+		ended <- runInProcess(ctx, []string{"status", "--watch", "--kubeconfig", c.Kubeconfig(t)}, cli.Streams{In: strings.NewReader(""), Out: out, ErrOut: io.Discard},
+			cli.Env{Now: time.Now, Lookup: func(string) (string, bool) { return "", false }})
 	}()
 	out.wait(t, `^docs/wiki +inline +-/- +- +- +-$`)
 	for _, patch := range []string{`{"metadata":{"labels":{"says":"nothing"}}}`, `{"status":{"health":{"status":"Degraded"}}}`} {

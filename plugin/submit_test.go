@@ -35,6 +35,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/render/catalog"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 // chartsNamespace has the charts that scripts publish. The webhook's own namespace is made by the script that installs it.
@@ -83,7 +84,7 @@ func testNoSubmissions(t *testing.T, c *testcluster.Cluster) {
 	}
 	var out, errOut bytes.Buffer
 	code := runInProcess(t.Context(), []string{"submit", "docs/wiki", "-f", file, "--kubeconfig", c.Kubeconfig(t)},
-		plugin.Streams{In: strings.NewReader(""), Out: &out, ErrOut: &errOut}, plugin.Env{Lookup: func(string) (string, bool) { return "", false }, Now: time.Now})
+		cli.Streams{In: strings.NewReader(""), Out: &out, ErrOut: &errOut}, cli.Env{Lookup: func(string) (string, bool) { return "", false }, Now: time.Now})
 	if want := "error: namespace apl-submissions not found; install apl-webhook"; code != plugin.ExitFailed || !strings.HasPrefix(errOut.String(), want) {
 		t.Errorf("got %d: %s%s", code, out.String(), errOut.String())
 	}

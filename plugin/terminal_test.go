@@ -20,6 +20,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 // onTerminal runs a command with a terminal as its standard output, and returns what it prints there.
@@ -119,7 +120,7 @@ func TestHelpFitsAScreen(t *testing.T) {
 			visit(sub)
 		}
 	}
-	visit(plugin.NewCmdRoot(plugin.Streams{}, plugin.Env{}))
+	visit(plugin.NewCmdRoot(cli.Streams{}, cli.Env{}))
 }
 
 func TestRecordedPlanFitsAScreen(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/plugin"
-	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 // TestValidateLeaksNothing holds that no format shows a secret that a value file holds, in whatever it is found and whatever else is wrong with it
@@ -35,7 +35,7 @@ func TestValidateLeaksNothing(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			r := base.copy(t)
 			put(routerCustom, custom)(t, r)
-			for _, format := range append(printer.ValidateFormats(), "wide") {
+			for _, format := range append(cli.ValidateFormats(), "wide") {
 				code, out, errOut := runMain(t, "validate", "--repo", r.dir, "--charts", r.charts, "--strict-keys", "-o", format)
 				if code == plugin.ExitFailed {
 					t.Fatalf("%s: %s", format, errOut)

@@ -17,6 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 // The files of the recorded platform that the table below breaks.
@@ -523,8 +524,8 @@ func runMain(t testing.TB, args ...string) (code int, out, errOut string) {
 	t.Helper()
 	env := quietEnv(t)
 	var stdout, stderr bytes.Buffer
-	code = runInProcess(t.Context(), args, plugin.Streams{In: strings.NewReader(""), Out: &stdout, ErrOut: &stderr},
-		plugin.Env{Now: time.Now, Version: "v0.0.0-test", Lookup: func(name string) (string, bool) { value, ok := env[name]; return value, ok }})
+	code = runInProcess(t.Context(), args, cli.Streams{In: strings.NewReader(""), Out: &stdout, ErrOut: &stderr},
+		cli.Env{Now: time.Now, Version: "v0.0.0-test", Lookup: func(name string) (string, bool) { value, ok := env[name]; return value, ok }})
 	return code, stdout.String(), stderr.String()
 }
 

@@ -16,7 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
-	"github.com/kubectl-apl/kubectl-apl/plugin"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 // verbatimTemplate renders the managed objects, or the custom ones in next once the platform lets them through. So a change
@@ -158,8 +158,8 @@ func (s verdictSite) writeCustomFiles(t *testing.T, changes []objectChange) {
 // apl runs a command in this process, which saves most of the time that it takes.
 func (s verdictSite) apl(t *testing.T, args ...string) (code int, stdout []byte, stderr string) {
 	var out, errOut bytes.Buffer
-	streams := plugin.Streams{In: strings.NewReader(""), Out: &out, ErrOut: &errOut}
-	code = runInProcess(t.Context(), append(args, "--repo", s.Dir), streams, plugin.Env{Lookup: s.Lookup, Now: time.Now})
+	streams := cli.Streams{In: strings.NewReader(""), Out: &out, ErrOut: &errOut}
+	code = runInProcess(t.Context(), append(args, "--repo", s.Dir), streams, cli.Env{Lookup: s.Lookup, Now: time.Now})
 	return code, out.Bytes(), errOut.String()
 }
 

@@ -19,6 +19,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 // This file plays Argo CD step by step, and runs the plugin as a user does.
@@ -80,8 +81,8 @@ func (p platform) user() user { return user{platform: p, kubeconfig: p.cluster.K
 // run returns the exit code, and both streams with each run of white space as one space.
 func (u user) run(args ...string) (int, string) {
 	var out, errOut strings.Builder
-	env := plugin.Env{Lookup: os.LookupEnv, Now: func() time.Time { return time.Now().Add(u.later) }}
-	streams := plugin.Streams{In: strings.NewReader(""), Out: &out, ErrOut: &errOut}
+	env := cli.Env{Lookup: os.LookupEnv, Now: func() time.Time { return time.Now().Add(u.later) }}
+	streams := cli.Streams{In: strings.NewReader(""), Out: &out, ErrOut: &errOut}
 	code := plugin.Main(u.t.Context(), append(args, "--kubeconfig", u.kubeconfig), streams, env)
 	wantNoSecret(u.t, "the plugin's output", out.String()+errOut.String())
 	return code, strings.Join(strings.Fields(out.String()+errOut.String()), " ")

@@ -18,6 +18,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	_ "github.com/kubectl-apl/kubectl-apl/internal/lib/notranslations"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 // version is set with -ldflags -X. If it is empty, as after go install, the module version is used.
@@ -45,9 +46,9 @@ func run() int {
 	klog.SetLogger(logr.Discard())    // discard client-go's log: its errors are returned too
 	build, _ := debug.ReadBuildInfo() // nil if the binary has no build info
 	self, _ := os.Executable()        // empty if the system does not know it
-	return plugin.Main(ctx, plugin.Arguments(os.Args),
-		plugin.Streams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr},
-		plugin.Env{Lookup: os.LookupEnv, Now: time.Now, Version: binaryVersion(build), Build: build, Executable: self})
+	return plugin.Main(ctx, cli.Arguments(os.Args),
+		cli.Streams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr},
+		cli.Env{Lookup: os.LookupEnv, Now: time.Now, Version: binaryVersion(build), Build: build, Executable: self})
 }
 
 func binaryVersion(build *debug.BuildInfo) string {

@@ -15,7 +15,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
-	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 // guide returns a page of the guide.
@@ -37,8 +37,8 @@ var (
 
 // TestPagesUseFlagsThatExist holds the commands of pages about validate to the command.
 func TestPagesUseFlagsThatExist(t *testing.T) {
-	root := plugin.NewCmdRoot(plugin.Streams{In: strings.NewReader(""), Out: io.Discard, ErrOut: io.Discard},
-		plugin.Env{Lookup: func(string) (string, bool) { return "", false }, Now: time.Now})
+	root := plugin.NewCmdRoot(cli.Streams{In: strings.NewReader(""), Out: io.Discard, ErrOut: io.Discard},
+		cli.Env{Lookup: func(string) (string, bool) { return "", false }, Now: time.Now})
 	validate, _, err := root.Find([]string{"validate"})
 	if err != nil {
 		t.Fatal(err)
@@ -64,7 +64,7 @@ func checkFlag(cmd *cobra.Command, name, value string) error {
 	case name == "--":
 		return nil
 	case name == "-o":
-		if !slices.Contains(printer.ValidateFormats(), value) {
+		if !slices.Contains(cli.ValidateFormats(), value) {
 			return fmt.Errorf("validate has no format %q", value)
 		}
 	case name == "--fail-on":

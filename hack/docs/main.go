@@ -18,6 +18,7 @@ import (
 	"github.com/spf13/cobra/doc"
 
 	"github.com/kubectl-apl/kubectl-apl/plugin"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 func main() {
@@ -38,8 +39,8 @@ func writeCommands(dir string) error {
 		return fmt.Errorf("make folder for the reference: %w", err)
 	}
 	root := plugin.NewCmdRoot(
-		plugin.Streams{In: strings.NewReader(""), Out: io.Discard, ErrOut: io.Discard},
-		plugin.Env{Lookup: func(string) (string, bool) { return "", false }, Now: time.Now},
+		cli.Streams{In: strings.NewReader(""), Out: io.Discard, ErrOut: io.Discard},
+		cli.Env{Lookup: func(string) (string, bool) { return "", false }, Now: time.Now},
 	)
 	return writeTree(root, dir)
 }

@@ -1,0 +1,60 @@
+package apps
+
+import (
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
+)
+
+// finishPreview prints a preview, and returns the error that sets the exit code. The root argument is the top of
+// the work tree, and failOn is nil without --fail-on.
+func (o *diffOptions) finishPreview(previewed *result.Report, root string, failOn result.FailOn) error {
+	if previewed.Behind != nil && !o.HumanReadable() {
+		o.Warn("%s", view.Behind(previewed))
+	}
+	r := o.View().Preview(previewed)
+	r.Subject = fmt.Sprintf("%s: the work tree against %s (%.12s)", filepath.Base(root), o.base.revision, previewed.Base)
+	if failOn != nil {
+		found := failOn.Found(previewed)
+		r.Add(view.AcceptedLosses(previewed, slices.Contains(found, string(syncrisk.DataLoss))))
+		return o.Finish(r, previewed, len(found) > 0, cli.Outcome{Text: failOnOutcome(previewed, failOn, found)})
+	}
+	err := o.Finish(r, previewed, false, cli.Outcome{})
+	switch {
+	case err != nil:
+		return err
+	case previewed.Differs():
+		return cli.ErrFindings
+	case previewed.Incomplete():
+		return errors.New("no difference was found, but the change can affect apps that were not compared, or were compared only under an assumption")
+	}
+	return nil
+}
+
+// failOnOutcome returns the sentence that explains the exit code under --fail-on. metConditions are the conditions of
+// the flag that the preview meets.
+func failOnOutcome(previewed *result.Report, failOn result.FailOn, metConditions []string) string {
+	if len(metConditions) > 0 {
+		return fmt.Sprintf("Fails --fail-on %s.", strings.Join(metConditions, ","))
+	}
+	if !previewed.Differs() && !previewed.Incomplete() {
+		return "" // The run would pass without --fail-on too.
+	}
+	// The scripts in ci/ look for these words to see that a run passes only because of the flag.
+	passes := "Passes --fail-on " + strings.Join(failOn, ",")
+	isUnknown := func(a result.App) bool { return a.Result == result.Failed || (a.Reason != "" && !a.Untouched) }
+	switch {
+	case slices.ContainsFunc(previewed.Apps, isUnknown):
+		return passes + ", but the risks of what failed or was not compared are unknown."
+	case previewed.Incomplete():
+		return passes + ", with the assumptions below."
+	}
+	return passes + "."
+}

@@ -1,0 +1,133 @@
+package apps
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitmatch"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
+)
+
+// ignoredPaths returns a function that reports whether preview.ignore covers a path. It reads each .apl.yaml from the
+// top of the clone down to --repo, in the base alone: a change must not be able to hide its own files. A command
+// without --base reads those of the work tree, as it does for all other settings.
+func (o *diffOptions) ignoredPaths(repo *source.Repo) func(path string) bool {
+	side, whose := repo.Work, "the work tree's"
+	if o.Has("base") {
+		side, whose = repo.Base, "the base's"
+	}
+	var rules []gitmatch.Rule
+	for _, folder := range foldersDownTo(repo.Root, cmp.Or(o.Repo.Dir, ".")) {
+		name := folder + layout.ConfigFile
+		file, err := readConfigOf(side, name)
+		if err != nil {
+			// An error would also stop the preview of the change that repairs the file.
+			o.Warn("%s %s is unusable, so it ignores no path: %v", whose, name, err)
+			continue
+		}
+		patterns := strings.Join(file.PreviewIgnore, "\n")
+		rules = append(rules, gitmatch.Syntax{}.Parse(name, folder, []byte(patterns))...)
+	}
+	return func(path string) bool {
+		_, ignored := gitmatch.Ignored(rules, path)
+		return ignored
+	}
+}
+
+// hiddenInBase returns the entries of preview.hide, from the same files as ignoredPaths.
+func (o *diffOptions) hiddenInBase(repo *source.Repo) (hidden []config.HiddenChange) {
+	for _, folder := range foldersDownTo(repo.Root, cmp.Or(o.Repo.Dir, ".")) {
+		if file, err := readConfigOf(repo.Base, folder+layout.ConfigFile); err == nil { // ignoredPaths warns about an invalid file.
+			hidden = append(hidden, file.PreviewHide...)
+		}
+	}
+	return hidden
+}
+
+// newlyAcceptedLosses returns the entries of preview.dataLoss that the change adds. So a reviewer sees each, and an old one accepts nothing.
+func (o *diffOptions) newlyAcceptedLosses(repo *source.Repo) (added []config.AcceptedLoss) {
+	for _, folder := range foldersDownTo(repo.Root, cmp.Or(o.Repo.Dir, ".")) {
+		before, errBefore := readConfigOf(repo.Base, folder+layout.ConfigFile)
+		after, errAfter := readConfigOf(repo.Work, folder+layout.ConfigFile)
+		if errBefore != nil || errAfter != nil { // Both have been reported.
+			continue
+		}
+		isNew := func(entry config.AcceptedLoss) bool { return !slices.Contains(before.PreviewDataLoss, entry) }
+		added = append(added, group.Where(after.PreviewDataLoss, isNew)...)
+	}
+	return added
+}
+
+// recordingInBase returns the recording that the nearest .apl.yaml of the base names. It is read from the base too, so
+// that a change cannot alter the facts by which it is judged. If the base lacks it, the change may be the one that adds it.
+func (o *diffOptions) recordingInBase(repo *source.Repo) cli.NamedRecording {
+	for _, folder := range slices.Backward(foldersDownTo(repo.Root, cmp.Or(o.Repo.Dir, "."))) {
+		file, err := readConfigOf(repo.Base, folder+layout.ConfigFile)
+		if err == nil && file.Recording != "" { // ignoredPaths warns about an invalid file.
+			return cli.NamedRecording{Dir: path.Join(folder, file.Recording), Read: repo.Base.Tree.ReadFile, IsOptional: true}
+		}
+	}
+	return cli.NamedRecording{}
+}
+
+// argoCDInBase returns the version of Argo CD in the nearest .apl.yaml of the base that has one, or "".
+func (o *diffOptions) argoCDInBase(repo *source.Repo) string {
+	for _, folder := range slices.Backward(foldersDownTo(repo.Root, cmp.Or(o.Repo.Dir, "."))) {
+		file, err := readConfigOf(repo.Base, folder+layout.ConfigFile)
+		if err == nil && file.ArgoCD != "" { // ignoredPaths warns about an invalid file.
+			return file.ArgoCD
+		}
+	}
+	return ""
+}
+
+// readConfigOf parses a .apl.yaml of one side. A missing file equals an empty one.
+func readConfigOf(side *source.Side, name string) (*config.Config, error) {
+	text, err := side.Tree.ReadFile(name)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
+	return config.Parse(name, text)
+}
+
+// foldersDownTo returns the folders from root down to dir, as prefixes of git's paths: "", "a/", "a/b/".
+func foldersDownTo(root, dir string) []string {
+	folders := []string{""}
+	below, err := pathInClone(root, dir)
+	if err != nil || below == "." {
+		return folders
+	}
+	prefix := ""
+	for name := range strings.SplitSeq(below, "/") {
+		prefix = path.Join(prefix, name)
+		folders = append(folders, prefix+"/")
+	}
+	return folders
+}
+
+// pathInClone returns git's path of a folder in the work tree at root.
+func pathInClone(root, dir string) (string, error) {
+	dir, err := filepath.Abs(dir)
+	if err != nil {
+		return "", err
+	}
+	dir, err = filepath.EvalSymlinks(dir)
+	if err != nil {
+		return "", err
+	}
+	below, err := filepath.Rel(root, dir)
+	if err != nil || !filepath.IsLocal(below) {
+		return "", fmt.Errorf("%s is not in %s", dir, root)
+	}
+	return filepath.ToSlash(below), nil
+}

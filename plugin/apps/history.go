@@ -1,0 +1,166 @@
+package apps
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/applist"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
+)
+
+type historyOptions struct {
+	repoOptions
+	path string
+}
+
+func NewCmdHistory(streams cli.Streams, env cli.Env) *cobra.Command {
+	o := &historyOptions{repoOptions: repoOptions{Command: cli.NewCommand(streams, env, nil)}}
+	f := o.Define(o.run, &cobra.Command{
+		Use:   "history [APP [--path KEY]]",
+		Short: "Show who changed an app's values and chart, when and why",
+		Long: `Lists each change of an app's values and chart, newest first, with the command
+that undoes it. Without APP, lists the recent commits of all apps.`,
+		Example: `  # Show all changes of an app
+  kubectl apl history wiki
+
+  # Show the changes of one key, for a script
+  kubectl apl history wiki --path replicas -o json`,
+		Args:              cobra.MaximumNArgs(1),
+		ValidArgsFunction: cli.CompleteApps(cli.RepoApps(&o.Repo.Dir)).App,
+	})
+	f.StringVar(&o.path, "path", "", "show only `KEY`: a.b, env[0], a[\"b.c\"]")
+	f.Complete("path", o.completePaths)
+	f.ReadsRepo()
+	o.charts.Add(f, false)
+	f.Lookup("charts").Usage += ", to find the app of a workload"
+	f.Mark(cli.Rare, "charts", "fetch")
+	f.Output(cli.Formats()...)
+	return o.Cmd
+}
+
+func (o *historyOptions) completePaths(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
+	inFiles := o.repoOptions
+	inFiles.skipCharts = true
+	return inFiles.completePaths(itempath.String, "", keysOnly)(cmd, args, word)
+}
+
+func (o *historyOptions) run(ctx context.Context, args []string) error {
+	named, _ := itempath.Parse(o.path) // values.ParsePath below reports an invalid path.
+	if itempath.HasSelector(named) {   // such as env[name=A]
+		return fmt.Errorf("--path: use the list's key, %s; values --blame takes a path by identity", itempath.Key(named))
+	}
+	path, err := values.ParsePath(o.path)
+	if err != nil {
+		return fmt.Errorf("--path: %w", err)
+	}
+	o.Streams.Busy(ctx, "reading the history")
+	if err := o.RefuseInArgoRepo(ctx, "history", insteadOfHistory(args)); err != nil {
+		return err
+	}
+	tree, err := cli.OpenTree(o.Repo.Dir)
+	if err != nil {
+		return err
+	}
+	defer tree.Close()
+	clone, err := history.Open(ctx, tree.Dir)
+	if err != nil {
+		return err
+	}
+	if len(args) == 0 {
+		return o.listRecent(ctx, tree, clone)
+	}
+	request, err := o.request(ctx, tree, clone, args[0])
+	if err != nil {
+		return err
+	}
+	uncommitted, err := clone.Uncommitted(ctx, request.Files()...)
+	if err != nil {
+		return err
+	}
+	for _, file := range uncommitted {
+		o.Warn("%s has uncommitted changes, which are not listed", file)
+	}
+	cli.TuneGCForSmallHeap(o.Env)
+	read, err := clone.Read(ctx, request)
+	if err != nil {
+		return err
+	}
+	result := read.Report(path, o.Repo.Dir)
+	return o.Finish(o.View().History(result), result, false, cli.Outcome{})
+}
+
+// listRecent lists the latest commits of all apps.
+func (o *historyOptions) listRecent(ctx context.Context, tree *repotree.Tree, clone *history.Repo) error {
+	if o.path != "" {
+		return errors.New("--path needs an app; name one")
+	}
+	repo, err := tree.Repo(ctx)
+	if err != nil {
+		return err
+	}
+	repo.Helm = o.Helm
+	limit := 20
+	if o.Format != cli.Table {
+		limit = 100
+	}
+	recent, err := clone.Recent(ctx, repo, limit)
+	if err != nil {
+		return err
+	}
+	return o.Finish(o.View().Recent(recent), recent, false, cli.Outcome{})
+}
+
+// request builds the history request for the named app. The name can also be that of a workload or a pod.
+func (o *historyOptions) request(ctx context.Context, tree *repotree.Tree, clone *history.Repo, name string) (history.Request, error) {
+	repo, err := tree.Repo(ctx)
+	if err != nil {
+		return history.Request{}, err
+	}
+	if len(inventory.AppsNamed(name, repo.Apps())) == 0 {
+		// A rollback removes an app's files, so look for the app in earlier commits too.
+		former, err := clone.FormerApps(ctx)
+		if err != nil {
+			return history.Request{}, err
+		}
+		for _, id := range former { // repo.Apps derives the apps from the file names, so this adds the app.
+			repo.Files = append(repo.Files, layout.ManagedFile(id))
+		}
+	}
+	names := []string{name}
+	if len(inventory.AppsNamed(name, repo.Apps())) == 0 {
+		// The name does not match an app, so try it as a workload or a pod.
+		names, err = o.appsFor(ctx, tree, names)
+		if err != nil {
+			return history.Request{}, err
+		}
+	}
+	if err := o.refuseAddOns(ctx, tree, names, insteadOfHistory(names)); err != nil {
+		return history.Request{}, err
+	}
+	ids, err := applist.Select(repo, names, "")
+	if err != nil {
+		return history.Request{}, err
+	}
+	if len(ids) > 1 {
+		return history.Request{}, fmt.Errorf("%q fits %d apps; name one of %s", name, len(ids), phrase.List(phrase.Strings(ids), report.Few))
+	}
+	application, _ := applist.Application(repo, ids[0]) // Ignore a broken file: that is when users need the history most.
+	return history.RequestFor(ids[0], application, o.Helm), nil
+}
+
+// insteadOfHistory says how to see the history of apps outside a values repo. The command get works for every kind of source.
+func insteadOfHistory(apps []string) finding.Advice {
+	return "use git log -p on the app's folder and value files, and list those with " + finding.Command("kubectl apl get", apps...)
+}

@@ -1,0 +1,141 @@
+package apps
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
+)
+
+type setOptions struct {
+	valuesOptions
+	subcommand     workload.Subcommand
+	flags          workload.Flags
+	all, keepGoing bool
+}
+
+func NewCmdSet(streams cli.Streams, env cli.Env, connection *cli.Connection) *cobra.Command {
+	var children []*cobra.Command
+	for _, subcommand := range workload.Subcommands() {
+		children = append(children, newCmdSetField(subcommand, cli.NewCommand(streams, env, connection)))
+	}
+	cmd := cli.NewParentCmd("set", "Change a workload's resources, variables, image or nodes", children...)
+	cmd.Long = `Finds the keys or lines that change a workload, shows the effect, and commits
+with --write or --push. A target is KIND/NAME, KIND NAME, a pod, an app,
+or --all.`
+	cmd.Example = `  # Give more memory to the pod of an alert
+  kubectl apl set resources wiki-6d5f7c9b8-x2x4q --limits=memory=2Gi --write
+
+  # Scale all workloads of an app
+  kubectl apl set replicas wiki 4`
+	return cmd
+}
+
+// newCmdSetField returns one subcommand of kubectl apl set, such as "set resources" or "set replicas".
+func newCmdSetField(subcommand workload.Subcommand, c cli.Command) *cobra.Command {
+	o := &setOptions{valuesOptions: valuesOptions{repoOptions: repoOptions{Command: c}}, subcommand: subcommand}
+	f := o.Define(o.run, &cobra.Command{
+		Use:               subcommand.Name + " TARGET... " + subcommand.Arguments,
+		Short:             subcommand.Short,
+		Long:              subcommand.Short + ".\nA TARGET is KIND/NAME, KIND NAME, a pod or an app.\nExits 1 if one cannot be changed.",
+		Example:           "  # Show the effect; --write commits it\n  kubectl apl set " + subcommand.Name + " " + subcommand.Example,
+		ValidArgsFunction: o.completeTargets(o.completeApp(cli.CompleteApps(cli.RepoApps(&o.Repo.Dir)).Apps)),
+	})
+	if slices.Contains(subcommand.Flags, "container") {
+		f.StringVarP(&o.flags.Container, "container", "c", "", "container to change; * is a wildcard (default: the pod's own)")
+		f.StringVar(&o.flags.Container, "containers", "", "the same as --container")
+		f.Mark(cli.Rare, "containers")
+	}
+	if slices.Contains(subcommand.Flags, "env") {
+		f.StringArrayVarP(&o.flags.Arguments, "env", "e", nil, "`NAME=VALUE` or NAME-, in place of the argument")
+	}
+	if slices.Contains(subcommand.Flags, "replicas") {
+		f.StringArrayVar(&o.flags.Arguments, "replicas", nil, "the `COUNT`, in place of the argument")
+	}
+	if slices.Contains(subcommand.Flags, "limits") {
+		f.StringSliceVar(&o.flags.Limits, "limits", nil, "limits, such as cpu=500m,memory=2Gi")
+		f.StringSliceVar(&o.flags.Requests, "requests", nil, "requests, such as cpu=100m")
+	}
+	if slices.Contains(subcommand.Flags, "from-secret") {
+		f.StringArrayVar(&o.flags.FromSecret, "from-secret", nil, "NAME=SECRET/KEY: read a variable from a Secret")
+	}
+	if slices.Contains(subcommand.Flags, "from") {
+		o.addFrom(f)
+	}
+	f.BoolVar(&o.all, "all", false, "change the workloads of all apps")
+	f.BoolVar(&o.keepGoing, "keep-going", false, "change the others if some cannot be changed")
+	f.StringP("namespace", "n", "", "namespace of the workload")
+	f.BoolVar(&o.apply, "write", false, "commit the edit")
+	o.addEditFlags(f, "like --write, and push the commit")
+	o.addArgoEditFlags(f)
+	return o.Cmd
+}
+
+// addFrom adds --from, and what the help says about it.
+func (o *setOptions) addFrom(f cli.Flags) {
+	f.StringVar(&o.flags.From, "from", "", "copy the tags and digests that `APP` has in git")
+	f.Complete("from", o.completeAppFlag)
+	o.Cmd.Use = "image TARGET... (CONTAINER=IMAGE... | --from APP)"
+	o.Cmd.Example += "\n  # Promote what staging has\n  kubectl apl set image --from wiki-staging --app wiki-prod"
+}
+
+// addEditFlags adds the flags of all commands that edit an app's overrides.
+func (o *valuesOptions) addEditFlags(f cli.Flags, pushUsage string) {
+	f.StringVarP(&o.message, "message", "m", "", "your `REASON`, for the commit message")
+	f.BoolVar(&o.Push, "push", false, pushUsage)
+	f.AddYes("write even if that loses data or has no effect")
+	f.BoolVar(&o.allowImmutable, "allow-immutable", false, "accept an edit of an immutable field, such as a volume's size, and print the steps")
+	f.AddDryRun()
+	f.AddWait()
+	f.RootApp(&o.rootApp)
+	o.charts.Add(f, false)
+	f.SchemaDir(&o.schemaDir)
+	f.WritesRepo()
+	f.Output(cli.Formats()...)
+	f.Mark(cli.Rare, "root-app", "schema-dir", "allow-immutable", "dry-run")
+}
+
+func (o *setOptions) run(ctx context.Context, args []string) error {
+	names, change, err := o.subcommand.Parse(args, o.flags)
+	switch {
+	case err != nil:
+		return err
+	case o.all && len(names) > 0:
+		return errors.New("--all cannot be used with a target; leave one out")
+	case o.flags.From != "":
+		if len(names)+len(o.argo.apps) == 0 {
+			return errors.New("--from needs a target; name the app that gets the images with --app")
+		}
+	case !o.all && len(names) == 0:
+		return fmt.Errorf("name a workload, a pod or an app, or pass --all; see %s --help", o.Cmd.CommandPath())
+	}
+	if err := o.checkWriteFlags(); err != nil {
+		return err
+	}
+	o.Streams.Busy(ctx, "finding the keys")
+	set, p := objects.Set, o.forEdit()
+	if o.flags.From != "" {
+		set = objects.Promote
+		p.alsoReads = []string{o.flags.From}
+	}
+	repo, err := o.openToRender(ctx, p, names...)
+	if err != nil {
+		return err
+	}
+	defer repo.Close()
+	request := objects.SetRequest{
+		EditRequest: o.editRequest(), Subcommand: o.subcommand, Change: change, Targets: names, Namespace: o.objectNamespace(), KeepGoing: o.keepGoing,
+	}
+	request.From = o.flags.From
+	edits, err := set(ctx, repo, request)
+	if err != nil {
+		return err
+	}
+	return o.finishEdit(ctx, edits)
+}

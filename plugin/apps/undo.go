@@ -1,0 +1,214 @@
+package apps
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/applist"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
+)
+
+type undoOptions struct {
+	valuesOptions
+	commit string
+}
+
+func NewCmdUndo(streams cli.Streams, env cli.Env, connection *cli.Connection) *cobra.Command {
+	o := &undoOptions{valuesOptions: valuesOptions{repoOptions: repoOptions{Command: cli.NewCommand(streams, env, connection)}}}
+	f := o.Define(o.run, &cobra.Command{
+		Use:   "undo [APP...] [--commit ID] [--write | --push [--wait]]",
+		Short: "Take back the last change of overrides",
+		Long: `Shows what it does to take back the last change of an app's overrides, or of
+any app's, in all apps of that commit. Repeat a failed undo to finish it.`,
+		Example: `  # See what it would do
+  kubectl apl undo
+
+  # Take back the last change of one app, and commit that
+  kubectl apl undo wiki --write`,
+		ValidArgsFunction: cli.CompleteApps(cli.RepoApps(&o.Repo.Dir)).Apps,
+	})
+	f.StringVar(&o.commit, "commit", "", "take back the commit `ID`, as history lists it")
+	f.BoolVar(&o.apply, "write", false, "commit the edit to the custom files")
+	o.addEditFlags(f, "like --write, and push the commit")
+	o.argo.target.AddArgoVersion(f)
+	return o.Cmd
+}
+
+func insteadOfUndo() finding.Advice {
+	return "use " + finding.Command("git revert") + ", and see its effect with " + finding.Command("kubectl apl diff --base HEAD~")
+}
+
+// commitID matches the start of a commit's ID.
+var commitID = regexp.MustCompile(`^[0-9a-f]{4,64}$`)
+
+func (o *undoOptions) run(ctx context.Context, names []string) error {
+	o.commit = strings.ToLower(o.commit)
+	if o.Cmd.Flags().Changed("commit") && !commitID.MatchString(o.commit) {
+		return finding.Errorf("--commit takes the ID of a commit; %s lists them", finding.Command("kubectl apl history"))
+	}
+	if err := o.checkWriteFlags(); err != nil {
+		return err
+	}
+	cli.SilenceHelm()
+	o.Streams.Busy(ctx, "reading the history")
+	if err := o.RefuseInArgoRepo(ctx, "undo", insteadOfUndo()); err != nil {
+		return err
+	}
+	tree, err := cli.OpenTree(o.Repo.Dir)
+	if err != nil {
+		return err
+	}
+	defer tree.Close()
+	undo, err := o.find(ctx, tree, names)
+	if err != nil {
+		return err
+	}
+	if err := o.confirm(ctx, undo); err != nil {
+		return fmt.Errorf("%w; nothing was written", err)
+	}
+	repo, _, err := o.open(ctx, o.forEdit())
+	if err != nil {
+		return err
+	}
+	defer repo.Close()
+	var appEdits []appedit.AppEdit
+	for _, edit := range undo.Edits {
+		edit.Request.Helm = o.Helm
+		appEdits = append(appEdits, appedit.AppEdit{App: edit.App.String(), Request: edit.Request})
+	}
+	o.describe(undo)
+	edits, err := appedit.EditEach(ctx, repo, appEdits, o.editRequest())
+	if err != nil {
+		return err
+	}
+	warnOfOverwriting(edits, undo)
+	return o.finishEdit(ctx, edits)
+}
+
+// find returns the edits that take back the selected commit.
+func (o *undoOptions) find(ctx context.Context, tree *repotree.Tree, names []string) (*history.Undo, error) {
+	clone, err := history.Open(ctx, tree.Dir)
+	if err != nil {
+		return nil, err
+	}
+	repo, err := tree.Repo(ctx)
+	if err != nil {
+		return nil, err
+	}
+	gitRepo, _ := o.OpenHistory(tree.Dir) // history.Open has already reported an unreadable repository.
+	request := history.UndoRequest{Commit: o.commit, Log: gitRepo.FileLog()}
+	// The mark is the text that identifies an undo, such as "Undo 1a2b3c4d5e". A failed undo can then be finished.
+	request.HasFailed = func(mark string) bool { return appedit.HasFailed(gitRepo, mark) }
+	for _, id := range repo.Apps() {
+		application, _ := applist.Application(repo, id) // The edit reports a broken file.
+		request.Apps = append(request.Apps, history.RequestFor(id, application, o.Helm))
+	}
+	if len(names) > 0 {
+		names, err = o.appsFor(ctx, tree, names)
+		if err != nil {
+			return nil, err
+		}
+		if err := o.refuseAddOns(ctx, tree, names, insteadOfUndo()); err != nil {
+			return nil, err
+		}
+		request.Of, err = applist.Select(repo, names, "")
+		if err != nil {
+			return nil, err
+		}
+	}
+	undo, err := clone.Undo(ctx, request)
+	if errors.Is(err, history.ErrNoChange) {
+		subject := phrase.Join(" of ", "overrides", strings.Join(names, " and "))
+		noCommit := phrase.Join(" ", "no commit", o.commit)
+		return nil, finding.Errorf("%s in this clone changes %s; %s lists its commits", noCommit, subject, finding.Command("kubectl apl history"))
+	}
+	return undo, err
+}
+
+// describe prepares the texts of an undo and stores them in o. These are the lines of the report, the commit message,
+// and the command to retry with.
+func (o *undoOptions) describe(undo *history.Undo) {
+	commandFor := func(commit string) finding.Advice {
+		return history.UndoCommand(commit, undo.Apps()).With(o.writeFlags()...)
+	}
+	undoMark := history.UndoMark(undo.Commit.ID) // such as "Undo 1a2b3c4d5e"
+	o.identity = undoMark                        // lets a later run recognize that it repeats this undo
+	o.Retry = commandFor(undo.Commit.ID)
+	if undo.DoneBy != "" {
+		// An earlier run has committed this undo. This run only finishes it, for example by pushing.
+		o.isFinishing = true
+		o.preface = fmt.Sprintf("Commit %.10s takes back %s already.", undo.DoneBy, undo.Commit.ID)
+		o.finished = cli.Outcome{
+			Text: fmt.Sprintf("Nothing to do: commit %.10s takes back %s already.", undo.DoneBy, undo.Commit.ID),
+			Undo: commandFor(undo.DoneBy),
+		}
+		if !o.Push {
+			o.finished.Next = history.UndoCommand(undo.Commit.ID, undo.Apps()).With("--push")
+		}
+		return
+	}
+	if o.message == "" && appedit.IsConventional(undo.Commit.Subject) { // A hook may demand that form of the undo too.
+		o.message = "revert: " + undo.Commit.Subject
+	}
+	// The commit message must name the undone commit, so that the undo can be found later.
+	if o.message == "" {
+		o.message = undoMark
+	} else {
+		o.mark = undoMark // After the text of -m, it becomes an extra last line.
+	}
+	o.preface = fmt.Sprintf("This takes back %.10s by %s: %s", undo.Commit.ID, undo.Commit.Author, undo.Commit.Subject)
+	if undo.BringsBack != "" {
+		o.caution = "This takes back an undo, so the change of " + undo.BringsBack + " comes back."
+	}
+}
+
+// writeFlags returns the flags of this run that control how an edit is written, for use in a suggested command.
+func (o *undoOptions) writeFlags() (flags []string) {
+	if o.apply && !o.Push {
+		flags = append(flags, "--write")
+	}
+	for _, name := range []string{"push", "wait", "yes", "allow-immutable"} {
+		if o.Has(name) {
+			flags = append(flags, "--"+name)
+		}
+	}
+	if o.Cmd.Flags().Changed("root-app") {
+		flags = append(flags, "--root-app="+o.rootApp)
+	}
+	return flags
+}
+
+// confirm asks at a terminal if the last change was itself an undo, and --commit did not name it.
+func (o *undoOptions) confirm(ctx context.Context, undo *history.Undo) error {
+	takesBackAnUndo := undo.BringsBack != "" // BringsBack is the commit that the earlier undo took back.
+	isUnnamedUndo := takesBackAnUndo && o.commit == ""
+	mayAsk := o.apply && !o.Yes && o.Streams.Interactive()
+	if !isUnnamedUndo || !mayAsk {
+		return nil
+	}
+	return o.Streams.Confirm(ctx, "The last change was an undo. Bring back the change of "+undo.BringsBack+"? [y/N]", "y", "yes")
+}
+
+// warnOfOverwriting adds a warning to the edits if the undo also takes back later changes of the same keys.
+func warnOfOverwriting(edits *appedit.Edits, undo *history.Undo) {
+	changing := slices.IndexFunc(edits.Apps, func(a *appedit.EditResult) bool { return a.Changes })
+	if undo.Overwritten == nil || changing < 0 {
+		return
+	}
+	change := edits.Apps[changing].Change
+	change.Findings = append(change.Findings, finding.Finding{
+		Rule: "undo-overwrites", Severity: finding.Warning, Message: "this also undoes later changes of " + phrase.List(undo.Overwritten, report.Few),
+	})
+}

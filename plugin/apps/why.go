@@ -1,0 +1,64 @@
+package apps
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
+)
+
+type whyOptions struct{ repoOptions }
+
+func NewCmdWhy(streams cli.Streams, env cli.Env) *cobra.Command {
+	o := &whyOptions{repoOptions{Command: cli.NewCommand(streams, env, nil)}}
+	f := o.Define(o.run, &cobra.Command{
+		Use:   "why KIND/NAME FIELD",
+		Short: "Show the key that sets a field of an object",
+		Long: `Prints each key that reaches the field, with its file, its last commit and the
+command that changes it. FIELD is a path in the object or in its pods, the last
+names of one, or a variable. Exits 1 if the field is missing and has no key.`,
+		Example: `  # Find the key of a field
+  kubectl apl why deployment/wiki spec.replicas
+
+  # Name the object as in kubectl, and the field as its pods have it
+  kubectl apl why deploy wiki 'spec.containers[0].image' -o json`,
+		Args:              objectArgs("KIND/NAME", "FIELD"),
+		ValidArgsFunction: o.completeOneTarget(nil),
+	})
+	f.StringP("namespace", "n", "", "namespace of the object")
+	o.charts.Add(f, false)
+	f.ReadsRepo()
+	o.addArgoFlags(f)
+	f.Output(cli.Formats()...)
+	return o.Cmd
+}
+
+func (o *whyOptions) run(ctx context.Context, args []string) error {
+	last := len(args) - 1
+	object := strings.Join(args[:last], "/")
+	field, err := itempath.Parse(strings.TrimPrefix(strings.Trim(args[last], "{}"), ".")) // People also type a JSONPath.
+	if err != nil {
+		return fmt.Errorf("FIELD: %w", err)
+	}
+	if len(field) == 0 {
+		return errors.New("FIELD is empty; name one such as spec.replicas")
+	}
+	o.Streams.Busy(ctx, "finding the keys")
+	repo, err := o.openToRender(ctx, purpose{})
+	if err != nil {
+		return err
+	}
+	defer repo.Close()
+	result, err := objects.Why(ctx, repo, objects.WhyRequest{Object: object, Namespace: o.objectNamespace(), Field: field})
+	if err != nil {
+		return err
+	}
+	isMissing := result.Value == nil && len(result.Keys) == 0
+	return o.Finish(o.View().FieldOrigin(result), result, isMissing, cli.Outcome{})
+}

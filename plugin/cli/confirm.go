@@ -1,0 +1,42 @@
+package cli
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"golang.org/x/term"
+)
+
+var ErrNotConfirmed = errors.New("not confirmed")
+
+var errNoTerminal = errors.New("standard input is not a terminal; confirm with --yes")
+
+// maxAnswer limits the length of an answer, in bytes.
+const maxAnswer = 1024
+
+func (s Streams) Interactive() bool {
+	file, ok := s.In.(interface{ Fd() uintptr })
+	return ok && term.IsTerminal(int(file.Fd()))
+}
+
+// Confirm prompts on the terminal, and returns nil if the user types one of the accepted answers.
+func (s Streams) Confirm(ctx context.Context, question string, yes ...string) error {
+	if !s.Interactive() {
+		return errNoTerminal
+	}
+	s.Quiet()
+	fmt.Fprint(s.ErrOut, FitMessage(s.ErrOut, question))
+	line, err := bufio.NewReader(io.LimitReader(Interruptible{Context: ctx, Reader: s.In}, maxAnswer)).ReadString('\n')
+	if err != nil && !errors.Is(err, io.EOF) {
+		return fmt.Errorf("read the answer: %w", err)
+	}
+	if !slices.Contains(yes, strings.TrimSpace(line)) {
+		return ErrNotConfirmed
+	}
+	return nil
+}

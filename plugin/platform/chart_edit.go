@@ -1,0 +1,221 @@
+package platform
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/environments"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
+)
+
+type chartPlanner func(*environments.Fleet) (*environments.Plan, error)
+
+// syncBranchName returns the default branch for chart sync. The name is a hash of the edits, so a rerun reuses the branch.
+func syncBranchName(plan *environments.Plan) string {
+	digest := sha256.New()
+	for _, c := range plan.Changes {
+		digest.Write(slices.Concat(c.Before, c.After))
+	}
+	return fmt.Sprintf("chart-sync-%.4x", digest.Sum(nil))
+}
+
+// edit plans a change to the environments and commits it. With --check, it exits with code 1 instead of writing.
+func (o *chartOptions) edit(ctx context.Context, check bool, makePlan chartPlanner) error {
+	fleet, err := cli.ReadFleet(o.inputs)
+	if err != nil {
+		return err
+	}
+	commitsToCurrentBranch := !check && !o.Repo.NoCommit && o.branch == ""
+	if commitsToCurrentBranch {
+		fleet = o.resume(fleet, makePlan) // Pick up the files that a killed run wrote but did not commit.
+	}
+	plan, err := makePlan(fleet)
+	if err != nil {
+		return err
+	}
+	r := o.View().ChartPlan(plan)
+	result := cli.Refused()
+	failsCheck := check && len(plan.Changes) > 0
+	switch {
+	case plan.Refused(): // The outcome stays refused.
+	case failsCheck:
+		result.Next = "run the same command without --check"
+	case o.Dry():
+		d := o.Decide(plan.Brought())
+		r = cli.WithCause(r, d)
+		result = o.Foretell(o.commitPlan(ctx, plan, r), d)
+	default:
+		if goesOn, err := o.PermitPlan(ctx, plan.Brought(), r, plan); !goesOn {
+			return err
+		}
+		result = o.commitPlan(ctx, plan, r)
+	}
+	if o.Cmd.Name() == "set" && len(plan.Commits) > 0 { // chart set does not check that the revision exists
+		r.Next = slices.Insert(r.Next, 0, "check the chart: "+finding.Command("kubectl apl validate --fetch"))
+	}
+	// The Markdown becomes the text of a pull request, so the outcome and the advice go to stderr instead.
+	if o.Format == cli.Markdown && result.Err == nil && !plan.Refused() {
+		o.PrintStderr(&report.Report{Outcome: result.Text, Next: r.Next, Undo: r.Undo})
+		result, r.Next, r.Undo = cli.Outcome{}, nil, nil
+	}
+	return o.Finish(r, plan, plan.Refused() || failsCheck, result)
+}
+
+func (o *chartOptions) newSet() *cobra.Command {
+	var source chart.Source
+	var unset bool
+	run := func(ctx context.Context, args []string) error {
+		fields := environments.Reference{
+			environments.RepoURL: source.RepoURL, environments.Path: source.Path,
+			environments.Chart: source.Chart, environments.Revision: source.Revision,
+		}
+		maps.DeleteFunc(fields, func(_, value string) bool { return value == "" })
+		err := cmp.Or(o.Excludes("path", "chart"), o.Excludes("unset", "repo-url", "path", "chart", "revision"))
+		switch {
+		case err != nil:
+			return err
+		case len(fields) == 0 && !unset:
+			return errors.New("nothing to set; pass --revision, --path, --chart, --repo-url or --unset")
+		case source.RepoURL != argocd.RedactURL(source.RepoURL):
+			return errors.New("--repo-url holds credentials; keep them in a repository Secret of Argo CD")
+		}
+		return o.edit(ctx, false, func(fleet *environments.Fleet) (*environments.Plan, error) {
+			var live environments.Cluster
+			app, _, _ := strings.Cut(args[0], "/")
+			if source.RepoURL != "" || fleet.HasOwnRepo(app) {
+				live, _ = o.readCluster(ctx)
+			}
+			return fleet.Set(args[0], fields, live)
+		})
+	}
+	f := o.Define(run, &cobra.Command{
+		Use:   "set APP[/ENV] --revision VERSION | --unset",
+		Short: "Override the chart of an app or environment",
+		Long: `Commits the override to cicd.yaml or, for a Flight environment, to its request.
+Exits 1 and writes nothing if the result is invalid, or its repo is not allowed.`,
+		Example: `  # Pin one environment
+  kubectl apl chart set shop/dev --revision v1.1.0
+
+  # Have it follow its app, or the default, again
+  kubectl apl chart set shop/dev --unset`,
+		Args:              cli.ExactArgs("APP[/ENV]"),
+		ValidArgsFunction: cli.CompleteEnvironments(o.candidates).App,
+	})
+	f.StringVar(&source.Revision, "revision", "", "tag, branch, commit or chart version")
+	f.StringVar(&source.RepoURL, "repo-url", "", "another repo; needs --revision, and --path or --chart")
+	f.StringVar(&source.Path, "path", "", "the chart's folder in a git repo")
+	f.StringVar(&source.Chart, "chart", "", "the chart's name in a Helm or OCI registry")
+	f.BoolVar(&unset, "unset", false, "remove the override")
+	return o.needsEnvironments(o.addFlags(f, true))
+}
+
+func (o *chartOptions) newSync() *cobra.Command {
+	var prune, check bool
+	run := func(ctx context.Context, _ []string) error {
+		if err := o.Excludes("no-commit", "check", "branch"); err != nil {
+			return err
+		}
+		if o.inputs.Apps == "" || len(o.inputs.Tenants) == 0 {
+			return errors.New("chart sync needs both --apps and --tenants")
+		}
+		return o.edit(ctx, check, func(fleet *environments.Fleet) (*environments.Plan, error) {
+			live, _ := o.readCluster(ctx)
+			plan, err := fleet.Sync(prune, live)
+			if err == nil && o.branch == "" && !o.Repo.NoCommit {
+				o.branch = syncBranchName(plan)
+			}
+			return plan, err
+		})
+	}
+	f := o.Define(run, &cobra.Command{
+		Use:   "sync [--check] [--prune]",
+		Short: "Carry charts from cicd.yaml into the Flight requests",
+		Long: `Updates the requests of Flight environments in one commit on a new branch of
+the tenants repo. Your checkout and identity.yaml are not touched.`,
+		Example: `  # Make the branch, and the text of its pull request
+  kubectl apl chart sync -o markdown > pull-request.md
+
+  # Also remove pins that cicd.yaml does not have
+  kubectl apl chart sync --prune --branch drop-pins`,
+		Args: cli.ExactArgs(),
+	})
+	f.BoolVar(&check, "check", false, "write nothing, and exit 1 if a request would change")
+	f.BoolVar(&prune, "prune", false, "remove pins that only a request has")
+	f.StringVar(&o.branch, "branch", "", "branch to create (default: chart-sync-<hash>)")
+	return o.addFlags(f, true)
+}
+
+func (o *chartOptions) newUpgrade() *cobra.Command {
+	var upgrade environments.Upgrade
+	var target cli.ObjectFlags
+	run := func(ctx context.Context, _ []string) error {
+		if upgrade.To == "" {
+			return errors.New("missing --to, the new revision of the default chart")
+		}
+		if o.Cmd.Flags().Changed("canary") && len(upgrade.Canaries) == 0 { // an empty --canary "$VAR" must not mean all
+			return errors.New("--canary is empty; name an environment as APP/ENV")
+		}
+		store, err := o.charts.Store()
+		if err != nil {
+			return err
+		}
+		if err := cmp.Or(o.Excludes("canary", "finish"), target.Validate()); err != nil {
+			return err
+		}
+		schemas, err := cli.SchemaCache(o.schemaDir)
+		if err != nil {
+			return err
+		}
+		upgrade.Settings, err = o.ReadInputs()
+		if err != nil {
+			return err
+		}
+		cli.TuneGCForSmallHeap(o.Env)
+		return o.edit(ctx, false, func(fleet *environments.Fleet) (*environments.Plan, error) {
+			renderer := o.renderer(ctx, &target, store, schemas)
+			if len(upgrade.Canaries) == 0 {
+				live, _ := o.readCluster(ctx)
+				upgrade.Live = live.Applications
+			}
+			upgrade.Settings.Helm = renderer.Helm
+			defer o.Streams.During(ctx, "rendering")()
+			return fleet.Upgrade(ctx, renderer, upgrade)
+		})
+	}
+	f := o.Define(run, &cobra.Command{
+		Use:   "upgrade --to VERSION [--canary APP/ENV | --finish]",
+		Short: "Move the default chart, after showing what changes",
+		Long: `Renders each environment on the old and the new default chart, shows what
+differs, and commits. Exits 1 and writes nothing if one cannot be compared,
+or if the result would fail a sync or delete data.`,
+		Example: `  # Show what would change
+  kubectl apl chart upgrade --to v1.1.0 --dry-run
+
+  # Try one environment first, then move the default and remove that pin
+  kubectl apl chart upgrade --to v1.1.0 --canary shop/dev
+  kubectl apl chart upgrade --to v1.1.0 --finish`,
+		Args: cli.ExactArgs(),
+	})
+	f.StringVar(&upgrade.To, "to", "", "new revision of the default chart")
+	f.StringSliceVar(&upgrade.Canaries, "canary", nil, "pin these environments instead")
+	f.Complete("canary", cli.CompleteEnvironments(o.candidates).List)
+	f.BoolVar(&upgrade.Finish, "finish", false, "also remove the environments' pins to that revision")
+	target.AddTarget(f)
+	f.SchemaDir(&o.schemaDir)
+	o.charts.AddCache(f)
+	cmd := o.addFlags(f, true)
+	o.charts.AddNetwork(f, true)
+	return o.needsEnvironments(cmd)
+}

@@ -1,0 +1,49 @@
+package platform
+
+import (
+	"context"
+	"errors"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/controller/manifests"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
+)
+
+func NewCmdController(streams cli.Streams, env cli.Env, connection *cli.Connection) *cobra.Command {
+	return cli.NewParentCmd("controller", "Install or suspend the controller that keeps git up to date", newCmdControllerManifests(streams),
+		newCmdControllerSuspend(streams, env, connection), newCmdControllerResume(streams, env, connection))
+}
+
+func newCmdControllerManifests(streams cli.Streams) *cobra.Command {
+	var options manifests.Options
+	c := cli.NewCommand(streams, cli.Env{}, nil)
+	run := func(context.Context, []string) error {
+		if options.Image == "" {
+			return errors.New("--image is required: " + buildImage)
+		}
+		out, err := manifests.Render(options)
+		if err == nil {
+			_, err = streams.Out.Write(out)
+		}
+		return err
+	}
+	f := c.Define(run, &cobra.Command{
+		Use:   "manifests --image IMAGE [--webhook] [--move-new]",
+		Short: "Print the manifests of apl-controller, for kubectl apply -f -",
+		Long: `Prints the objects that install apl-controller. It commits and pushes what
+apl-operator computes, so that nobody has to run reconcile.`,
+		Example: `  # Install the controller
+  kubectl apl controller manifests --image a.test/apl:v1 | kubectl apply -f -
+
+  # Beside apl-webhook: also publish schemas and collect submissions
+  kubectl apl controller manifests --image a.test/apl:v1 --webhook`,
+		Args: cli.ExactArgs(),
+	})
+	f.StringVar(&options.Image, "image", "", "image with registry and tag; the same as the webhook's (required)")
+	f.StringVar(&options.GitSecret, "git-secret", manifests.DefaultGitSecret, "Secret with the URL and credentials of the values repo, as `NAMESPACE/NAME`")
+	f.StringVar(&options.WorkSizeLimit, "work-size-limit", manifests.DefaultWorkSizeLimit, "largest `SIZE` of the folder for the clone and fetched charts")
+	f.BoolVar(&options.MoveNew, "move-new", false, "also move platform apps that are still inline")
+	f.BoolVar(&options.Webhook, "webhook", false, "let it publish schemas and collect submissions; install apl-webhook first")
+	return c.Cmd
+}

@@ -1,0 +1,169 @@
+package platform
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/remove"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
+)
+
+type removeOptions struct {
+	cli.Command
+	options  remove.Options
+	releases string
+	timeout  time.Duration
+}
+
+// NewCmdRemove returns the command kubectl apl remove.
+func NewCmdRemove(streams cli.Streams, env cli.Env, connection *cli.Connection) *cobra.Command {
+	o := &removeOptions{Command: cli.NewCommand(streams, env, connection)}
+	f := o.Define(o.run, &cobra.Command{
+		Use:   "remove APP [--orphan] [--yes]",
+		Short: "Delete a disabled app and its resources",
+		Long: `Deletes an Application whose file is gone from git, with its resources, after
+asking. Exits 1 if git, the settings or apl-operator would create it again.`,
+		Example: `  # Show what would be deleted
+  kubectl apl remove harbor/harbor --repo values --dry-run
+
+  # Delete only the Application, and keep its resources
+  kubectl apl remove monitoring/loki --repo values --orphan --yes`,
+		Args:              cli.ExactArgs("APP"),
+		ValidArgsFunction: cli.CompleteApps(cli.WithoutFile(&o.Repo.Dir, cli.ClusterApps(connection))).App,
+	})
+	f.BoolVar(&o.options.Orphan, "orphan", false, "keep the app's resources")
+	f.AddYes("do not ask")
+	f.BoolVar(&o.options.AcceptOperator, "accept-operator", false, "continue even if apl-operator may create it again")
+	f.DurationVar(&o.timeout, "timeout", 5*time.Minute, "how long to wait until it is gone; 0 does not wait")
+	f.Releases(&o.releases)
+	f.RootApp(&o.options.RootApp)
+	f.ReadsRepo()
+	f.AddDryRun("server")
+	f.Output(cli.Formats()...)
+	return o.Cmd
+}
+
+func (o *removeOptions) run(ctx context.Context, args []string) error {
+	asks := !o.Yes && !o.Dry()
+	switch {
+	case o.timeout < 0:
+		return errors.New("--timeout must not be negative")
+	case o.options.RootApp == "":
+		return cli.ErrNoRootApp
+	case asks && !o.HumanReadable():
+		return fmt.Errorf("-o %s cannot ask before deleting; confirm with --yes", o.Format)
+	}
+	in, err := o.readRepo()
+	if err != nil {
+		return o.WithCloneLine(ctx, err, nil)
+	}
+	client, err := o.Connection.Client()
+	if err != nil {
+		return err
+	}
+	in.Cluster = client
+	in.Namespace = o.Connection.Namespace()
+	apps, _ := client.Applications(ctx, cluster.ListOptions{Namespace: in.Namespace}) // After an error, the gate is unknown.
+	if o.releases == "" {
+		in.Gates = append(in.Gates, applied.Gate(apps))
+	}
+	o.options.App, err = o.fullName(ctx, args[0], apps)
+	if err != nil {
+		return err
+	}
+	plan, err := remove.New(ctx, in, o.options)
+	if err != nil {
+		return err
+	}
+	if asks = asks && plan.Writes(); asks {
+		if err := o.confirm(ctx, plan, client.Host()); err != nil {
+			return fmt.Errorf("%w; nothing was removed", err)
+		}
+	}
+	shown := slices.Clone(plan.Findings)
+	stop := o.Streams.During(ctx, "removing "+plan.App)
+	err = plan.Carry(ctx, o.DryRun, o.timeout, func(s remove.Step) { o.LogStep(plan.App, string(s.Name), s.Text) })
+	stop()
+	r := o.View().Remove(plan)
+	changed := slices.ContainsFunc(plan.Findings, func(f finding.Finding) bool { return !slices.Contains(shown, f) })
+	if asks && err == nil && len(plan.Left) == 0 && !changed {
+		r = &report.Report{} // the plan was printed before the prompt
+	}
+	return o.Finish(r, plan, errors.Is(err, remove.ErrRefused), o.outcome(ctx, plan, err))
+}
+
+// readRepo opens the values repo, and reads the gates: the settings that determine whether an app is enabled.
+func (o *removeOptions) readRepo() (in remove.Input, err error) {
+	repo, err := o.OpenRepo()
+	if err != nil {
+		return in, err
+	}
+	gates, err := settings.ReadEnabledFlags(repo.ReadFile)
+	if err != nil {
+		return in, err
+	}
+	committed, err := settings.ReadEnabledFlags(repo.HeadFile)
+	if err != nil {
+		return in, fmt.Errorf("read HEAD: %w", err)
+	}
+	in.Repo, in.Gates = repo, append(in.Gates, gates.Gate, remove.Committed(gates.Gate, committed.Gate))
+	registry, err := cli.ReadRegistry(o.releases)
+	if registry != nil {
+		in.Gates = append(in.Gates, remove.FromRegistry(registry, o.releases))
+	}
+	return in, err
+}
+
+// confirm shows the plan and prompts for confirmation. If data would be deleted, the user must type the app's name.
+func (o *removeOptions) confirm(ctx context.Context, plan *remove.Plan, host string) error {
+	if err := o.Print(o.View().Remove(plan), false); err != nil {
+		return err
+	}
+	if len(plan.Data) > 0 && plan.Action == remove.Remove {
+		return o.Streams.Confirm(ctx, fmt.Sprintf("Type %s to delete it and its data from %s:", plan.App, host), plan.App)
+	}
+	question := fmt.Sprintf("Delete the Application of %s from %s? [y/N]", plan.App, host)
+	return o.Streams.Confirm(ctx, question, "y", "yes", plan.App)
+}
+
+func (o *removeOptions) outcome(ctx context.Context, plan *remove.Plan, err error) cli.Outcome {
+	text := "Removed."
+	switch {
+	case errors.Is(err, remove.ErrRefused):
+		return cli.Refused()
+	case err != nil && ctx.Err() == nil: // err already includes a next step
+		return cli.Outcome{Err: err, Partial: true}
+	case err == nil && plan.Action == remove.Gone:
+		return cli.NothingToDo()
+	case o.timeout == 0:
+		text = "Deleted, without waiting until it is gone."
+	case plan.Action == remove.Orphan:
+		text = "Removed. Its resources keep running, unmanaged."
+	}
+	return o.ClusterOutcome(ctx, err, true, text)
+}
+
+// fullName expands a short name. A removed app keeps its value files, so the name means the same app in a second run.
+func (o *removeOptions) fullName(ctx context.Context, name string, live []*argocd.Application) (string, error) {
+	if len(live) == 0 { // If they cannot be listed, the name could be that of another Application.
+		return name, nil
+	}
+	inGit, _ := cli.RepoApps(&o.Repo.Dir)(ctx)
+	names, err := inventory.ExpandLiveNames([]string{name}, live, inGit...)
+	if err != nil {
+		return "", err
+	}
+	return names[0], nil
+}

@@ -1,0 +1,100 @@
+package platform
+
+import (
+	"context"
+	"runtime"
+	"runtime/debug"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
+)
+
+type versionInfo struct {
+	APIVersion string `json:"apiVersion"`
+	Kind       string `json:"kind"`
+	Version    string `json:"version"`
+	// Commit and CommitTime are empty if the binary was built from a downloaded module (go install MODULE@VERSION).
+	Commit     string `json:"commit,omitempty"`
+	CommitTime string `json:"commitTime,omitempty"`
+	// Modified is true if the work tree had uncommitted changes.
+	Modified bool   `json:"modified,omitempty"`
+	Go       string `json:"go"`
+	Platform string `json:"platform"`
+	// Helm is the version of the Helm 3 library, which determines how values are interpreted.
+	Helm     string `json:"helm"`
+	Helm4    string `json:"helm4"`
+	ClientGo string `json:"clientGo"`
+}
+
+// NewCmdVersion returns the command kubectl apl version. It works offline.
+func NewCmdVersion(streams cli.Streams, env cli.Env) *cobra.Command {
+	c := cli.NewCommand(streams, env, nil)
+	run := func(context.Context, []string) error {
+		about := newVersionInfo(env.Version, env.Build)
+		return c.Finish(&report.Report{Groups: []report.Group{about.table()}}, about, false, cli.Outcome{})
+	}
+	c.Define(run, &cobra.Command{
+		Use:   "version",
+		Short: "Print the versions of the plugin and its libraries",
+		Long:  "Prints the plugin's version, and the Helm versions that its proofs hold for.",
+		Example: `  # All versions
+  kubectl apl version
+
+  # The version alone, for a script
+  kubectl apl version -o json | jq -r .version`,
+		Args: cli.ExactArgs(),
+	}).Output("text", "json", "yaml")
+	return c.Cmd
+}
+
+// newVersionInfo extracts the versions from the build information, which can be nil.
+func newVersionInfo(version string, info *debug.BuildInfo) versionInfo {
+	about := versionInfo{
+		APIVersion: finding.APIVersion, Kind: "Version", Version: version,
+		Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH, Helm: unknownVersion, ClientGo: unknownVersion,
+		Helm4: helmversion.V4.Version(),
+	}
+	if info == nil {
+		return about
+	}
+	for _, setting := range info.Settings {
+		switch setting.Key {
+		case "vcs.revision":
+			about.Commit = setting.Value
+		case "vcs.time":
+			about.CommitTime = setting.Value
+		case "vcs.modified":
+			about.Modified = setting.Value == "true"
+		}
+	}
+	for _, module := range info.Deps {
+		switch module.Path {
+		case "helm.sh/helm/v3":
+			about.Helm = module.Version
+		case "k8s.io/client-go":
+			about.ClientGo = module.Version
+		}
+	}
+	return about
+}
+
+const unknownVersion = "unknown"
+
+func (v versionInfo) table() (g report.Group) {
+	g.Row("Version:", v.Version)
+	if v.Modified {
+		v.CommitTime += ", modified"
+	}
+	if v.Commit != "" {
+		g.Row("Commit:", v.Commit+" of "+v.CommitTime)
+	}
+	g.Row("Go:", v.Go+" "+v.Platform)
+	g.Row("Helm:", v.Helm)
+	g.Row("Helm 4:", v.Helm4)
+	g.Row("client-go:", v.ClientGo)
+	return g
+}
