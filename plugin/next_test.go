@@ -2,8 +2,6 @@ package plugin_test
 
 import (
 	"context"
-	"fmt"
-	"os"
 	"os/exec"
 	"regexp"
 	"slices"
@@ -22,8 +20,8 @@ var (
 	nextCommand = regexp.MustCompile(`(?m)kubectl apl (.*?)(?: \| .*| && .*)?$|^Next   add (--[a-z-]+) to `)
 	// placeholder matches a word that the user has to replace.
 	placeholder = regexp.MustCompile(`\b(?:APP|BACKUP|DIR|FIELD|IMAGE|KEY|KIND|OLD|RULE|TEXT|URL)\b`)
-	// lacksCluster matches the error of a command that needs a cluster, which scripts do not have.
-	lacksCluster = regexp.MustCompile(`no cluster|kubeconfig|connection refused|context "`)
+	// lacksInput matches the errors for what a script can lack: a cluster, a chart, a values repo or its history.
+	lacksInput = regexp.MustCompile(`no cluster|kubeconfig|connection refused|download the charts once|no values repo here|not a git repository`)
 )
 
 // runNextCommands runs each command of the plugin that the last report has under Next, as a dry run, and fails if one is refused.
@@ -47,11 +45,9 @@ func runNextCommands(ts *testscript.TestScript) {
 		last.tried[line] = true
 		got, err := process.run(process.cmd.Env, sharedCommand{Dir: ts.MkAbs("."), Args: args, StartsWorkers: true})
 		ts.Check(err)
-		hasFailed := got.code == plugin.ExitFailed && !lacksCluster.MatchString(got.errOut)
+		hasFailed := got.code == plugin.ExitFailed && !lacksInput.MatchString(got.errOut)
 		if hasFailed || strings.HasPrefix(got.out, "Refused") {
-			f, _ := os.OpenFile("/tmp/next.log", os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o666)
-			fmt.Fprintf(f, "## %s: %s\n%s\n> %s\n%.400s\n", ts.Name(), last.command[1:], nextLines.FindString(last.report), line, got.errOut+got.out)
-			f.Close()
+			ts.Fatalf("the advised command %s fails:\n%s%s", line, got.errOut, got.out)
 		}
 	}
 }

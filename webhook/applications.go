@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/admission"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/managedfields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -41,7 +42,7 @@ func (applications) review(_ context.Context, request *admissionv1.AdmissionRequ
 func isArgoDiff(request *admissionv1.AdmissionRequest) bool {
 	var options struct{ FieldManager string }
 	return request.DryRun != nil && *request.DryRun &&
-		json.Unmarshal(request.Options.Raw, &options) == nil && options.FieldManager == argocd.FieldManager
+		json.Unmarshal(request.Options.Raw, &options) == nil && options.FieldManager == managedfields.ArgoCDManager
 }
 
 // readApplication decodes an Application, preserving the digits of numbers. It skips status and operation, which can be

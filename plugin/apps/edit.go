@@ -29,6 +29,7 @@ type editOptions struct {
 	opened *appedit.Draft
 }
 
+// NewCmdEdit returns the command kubectl apl edit.
 func NewCmdEdit(streams cli.Streams, env cli.Env, connection *cli.Connection) *cobra.Command {
 	o := &editOptions{valuesOptions: valuesOptions{repoOptions: repoOptions{Command: cli.NewCommand(streams, env, connection)}, apply: true, asksToPush: true}}
 	f := o.Define(o.run, &cobra.Command{

@@ -16,6 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
+// NewCmdExplain returns the command kubectl apl explain.
 func NewCmdExplain(streams cli.Streams, env cli.Env) *cobra.Command {
 	c := cli.NewCommand(streams, env, nil)
 	run := func(_ context.Context, args []string) error { return explain(&c, args) }

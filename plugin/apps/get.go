@@ -26,6 +26,7 @@ type getOptions struct {
 	workloads  bool
 }
 
+// NewCmdGet returns the command kubectl apl get.
 func NewCmdGet(streams cli.Streams, env cli.Env) *cobra.Command {
 	o := &getOptions{repoOptions: repoOptions{Command: cli.NewCommand(streams, env, nil)}}
 	f := o.Define(o.run, &cobra.Command{

@@ -25,6 +25,7 @@ type historyOptions struct {
 	path string
 }
 
+// NewCmdHistory returns the command kubectl apl history.
 func NewCmdHistory(streams cli.Streams, env cli.Env) *cobra.Command {
 	o := &historyOptions{repoOptions: repoOptions{Command: cli.NewCommand(streams, env, nil)}}
 	f := o.Define(o.run, &cobra.Command{

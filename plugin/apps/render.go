@@ -27,6 +27,7 @@ type renderOptions struct {
 	outputDir   string
 }
 
+// NewCmdRender returns the command kubectl apl render.
 func NewCmdRender(streams cli.Streams, env cli.Env, connection *cli.Connection) *cobra.Command {
 	o := &renderOptions{diffOptions: diffOptions{Command: cli.NewCommand(streams, env, connection)}}
 	f := o.Define(o.run, &cobra.Command{

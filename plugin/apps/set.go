@@ -20,6 +20,7 @@ type setOptions struct {
 	all, keepGoing bool
 }
 
+// NewCmdSet returns the command kubectl apl set.
 func NewCmdSet(streams cli.Streams, env cli.Env, connection *cli.Connection) *cobra.Command {
 	var children []*cobra.Command
 	for _, subcommand := range workload.Subcommands() {

@@ -25,6 +25,7 @@ type undoOptions struct {
 	commit string
 }
 
+// NewCmdUndo returns the command kubectl apl undo.
 func NewCmdUndo(streams cli.Streams, env cli.Env, connection *cli.Connection) *cobra.Command {
 	o := &undoOptions{valuesOptions: valuesOptions{repoOptions: repoOptions{Command: cli.NewCommand(streams, env, connection)}}}
 	f := o.Define(o.run, &cobra.Command{

@@ -52,6 +52,7 @@ type valuesOptions struct {
 	finished cli.Outcome
 }
 
+// NewCmdValues returns the command kubectl apl values.
 func NewCmdValues(streams cli.Streams, env cli.Env, connection *cli.Connection) *cobra.Command {
 	o := &valuesOptions{repoOptions: repoOptions{Command: cli.NewCommand(streams, env, connection)}}
 	f := o.Define(o.run, &cobra.Command{

@@ -15,6 +15,7 @@ import (
 
 type whyOptions struct{ repoOptions }
 
+// NewCmdWhy returns the command kubectl apl why.
 func NewCmdWhy(streams cli.Streams, env cli.Env) *cobra.Command {
 	o := &whyOptions{repoOptions{Command: cli.NewCommand(streams, env, nil)}}
 	f := o.Define(o.run, &cobra.Command{

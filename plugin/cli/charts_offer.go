@@ -18,6 +18,7 @@ type OfferedCharts struct {
 	Offered bool
 }
 
+// WithOffer returns the charts of these flags, and asks the user before it fetches a missing one.
 func (c *ChartFlags) WithOffer() (*OfferedCharts, error) {
 	charts := &OfferedCharts{flags: c}
 	return charts, charts.open()
@@ -32,6 +33,7 @@ func (o *OfferedCharts) open() error {
 	return nil
 }
 
+// Chart implements check.Charts.
 func (o *OfferedCharts) Chart(ctx context.Context, source chart.Source) (*chart.Chart, error) {
 	loaded, err := o.Cache.Chart(ctx, source)
 	if !errors.Is(err, chart.ErrOffline) || !o.offer(ctx, source) {

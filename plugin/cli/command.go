@@ -48,6 +48,7 @@ type Command struct {
 	printing *sync.Mutex
 }
 
+// NewCommand returns the state of a command that has not been defined yet. The connection is nil for one that works offline.
 func NewCommand(streams Streams, env Env, connection *Connection) Command {
 	return Command{
 		Streams: streams, Env: env, Connection: connection, DryRun: cluster.DryRunNone,
@@ -118,12 +119,15 @@ func ExactArgs(names ...string) cobra.PositionalArgs {
 	}
 }
 
+// Dry reports whether the run is a dry run, on the client or on the server.
 func (c *Command) Dry() bool { return c.DryRun != cluster.DryRunNone }
 
+// View returns the view that builds reports for the chosen format.
 func (c *Command) View() view.View {
 	return view.View{Wide: c.Format == Wide || c.Format == FormatHTML, Page: c.Format == Markdown || c.Format == FormatHTML}
 }
 
+// Warn prints a warning to standard error. It is safe for concurrent use.
 func (c *Command) Warn(format string, args ...any) {
 	c.PrintMessage("warning: " + finding.Advicef(format, args...).Map(escaped))
 }
@@ -138,6 +142,7 @@ func (c *Command) LogStep(parts ...string) {
 	c.PrintMessage(finding.Prose(finding.Visible(strings.Join(parts, ": "))))
 }
 
+// PrintMessage prints to standard error, with the flags of this run added to the commands. It is safe for concurrent use.
 func (c *Command) PrintMessage(message finding.Advice) {
 	c.printing.Lock()
 	defer c.printing.Unlock()

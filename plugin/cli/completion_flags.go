@@ -72,6 +72,7 @@ func (c *Connection) completeFromCluster(cmd *cobra.Command, word string, names 
 	return WithPrefix(found, word), cobra.ShellCompDirectiveNoFileComp
 }
 
+// CompleteObjects completes a word with the names of the cluster's objects of one kind.
 func (c *Connection) CompleteObjects(cmd *cobra.Command, word, group, kind, namespace string) ([]string, cobra.ShellCompDirective) {
 	return c.completeFromCluster(cmd, word, func(ctx context.Context, client *cluster.Client) ([]string, error) {
 		list, err := client.Objects(ctx, group, kind, cluster.ListOptions{Namespace: namespace})

@@ -12,6 +12,7 @@ import (
 	"golang.org/x/term"
 )
 
+// ErrNotConfirmed means that the user has not agreed to a question.
 var ErrNotConfirmed = errors.New("not confirmed")
 
 var errNoTerminal = errors.New("standard input is not a terminal; confirm with --yes")
@@ -19,6 +20,7 @@ var errNoTerminal = errors.New("standard input is not a terminal; confirm with -
 // maxAnswer limits the length of an answer, in bytes.
 const maxAnswer = 1024
 
+// Interactive reports whether a person can answer a question on standard input.
 func (s Streams) Interactive() bool {
 	file, ok := s.In.(interface{ Fd() uintptr })
 	return ok && term.IsTerminal(int(file.Fd()))

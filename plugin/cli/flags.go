@@ -50,6 +50,7 @@ func FormatAmong(allowed []string, name string) string {
 	return name
 }
 
+// Choice adds a flag that takes one of the allowed values, and completes them.
 func Choice[T ~string](f Flags, value *T, name string, fallback T, usage string, allowed ...string) *pflag.Flag {
 	*value = fallback
 	name, short, _ := strings.Cut(name, ",")
@@ -58,16 +59,19 @@ func Choice[T ~string](f Flags, value *T, name string, fallback T, usage string,
 	return flag
 }
 
+// Complete sets the function that completes the value of a flag.
 func (f Flags) Complete(name string, offer cobra.CompletionFunc) {
 	_ = f.Cmd.RegisterFlagCompletionFunc(name, offer)
 }
 
+// Mark gives an annotation, such as Rare, to some flags.
 func (f Flags) Mark(key string, names ...string) {
 	for _, name := range names {
 		_ = f.SetAnnotation(name, key, nil)
 	}
 }
 
+// Dir adds a flag that names a folder.
 func (f Flags) Dir(value *string, name, usage string) {
 	f.StringVar(value, name, "", usage)
 	_ = f.Cmd.MarkFlagDirname(name)
@@ -84,28 +88,34 @@ func (f Flags) AddDryRun(more ...string) {
 	Choice(f, &f.DryRun, "dry-run", cluster.DryRunNone, "only show the plan", allowed...).NoOptDefVal = "client"
 }
 
+// LiveFiles adds -f, which names files that stand in for the cluster.
 func (f Flags) LiveFiles(value *[]string) {
 	f.StringSliceVarP(value, "filename", "f", nil, "read the live Applications from a recording, file, folder or -")
 }
 
+// Releases adds --releases.
 func (f Flags) Releases(value *string) {
 	f.StringVar(value, "releases", "", "output of helmfile list --output json")
 	_ = f.Cmd.MarkFlagFilename("releases", "json")
 	f.Mark(FromInputs, "releases")
 }
 
+// RootApp adds --root-app.
 func (f Flags) RootApp(value *string) {
 	f.StringVar(value, "root-app", argocd.RootApp, "Application that syncs the Application files")
 }
 
+// ErrNoRootApp is the error for an empty --root-app.
 var ErrNoRootApp = errors.New("--root-app is empty; leave it out for " + argocd.RootApp)
 
+// ValuesRepo adds the flags that say where Argo CD reads the values repo.
 func (f Flags) ValuesRepo(url, revision *string) {
 	f.StringVar(url, "values-repo-url", "", "URL of the values repo for Argo CD (default: the one in use)")
 	f.StringVar(revision, "values-revision", "", "branch of the values repo for Argo CD (default: the one in use)")
 	f.Mark(FromInputs, "values-repo-url", "values-revision")
 }
 
+// SchemaDir adds --schema-dir.
 func (f Flags) SchemaDir(value *string) {
 	f.Dir(value, "schema-dir", "local copies of remote $refs, as DIR/<host>/<path>; they are never fetched")
 }
@@ -113,6 +123,7 @@ func (f Flags) SchemaDir(value *string) {
 // allApps is the value of an --accept-* flag that is given without apps.
 const allApps = "all"
 
+// Accept adds a flag that accepts something for all apps, or for the apps in its value.
 func (f Flags) Accept(value *[]string, name, usage string, apps appSource) {
 	f.StringSliceVar(value, name, nil, usage+": for all apps, or =APP,APP")
 	f.Lookup(name).NoOptDefVal = allApps

@@ -52,8 +52,10 @@ func (c *ChartFlags) AddNetwork(f Flags, fetches bool) {
 	}
 }
 
+// HostsOfFlag is the name of the flag that limits downloads to the hosts that a revision names.
 const HostsOfFlag = "fetch-hosts-of"
 
+// AddHostsOf adds HostsOfFlag.
 func (c *ChartFlags) AddHostsOf(f Flags) {
 	f.StringVar(&c.hostsOf, HostsOfFlag, "", "like --fetch, but only from the hosts that this git revision names")
 	f.Mark(Rare, HostsOfFlag)
@@ -72,12 +74,14 @@ func (c *ChartFlags) ApplyHostsOf(ctx context.Context) (err error) {
 	return nil
 }
 
+// AddCache adds --charts-cache.
 func (c *ChartFlags) AddCache(f Flags) {
 	f.Dir(&c.cache, "charts-cache", "folder for fetched charts (default: in the user's cache folder)")
 	f.Mark(Rare, "charts-cache")
 	f.addHelm()
 }
 
+// Store returns the chart store that the flags describe.
 func (c *ChartFlags) Store() (*chart.Store, error) { return c.StoreWith() }
 
 // StoreWith returns the store that the flags describe. Some further options win over them.

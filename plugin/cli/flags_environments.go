@@ -37,6 +37,7 @@ func (f Flags) Environments(in *environments.Inputs) {
 	f.Mark(FromInputs, "apps", "tenants", "defaults")
 }
 
+// ReadFleet reads the environments. It returns an error if the inputs name no repo.
 func ReadFleet(in environments.Inputs) (*environments.Fleet, error) {
 	hasRepos := in.Apps != "" || len(in.Tenants) > 0
 	if in.Defaults == "" || !hasRepos {

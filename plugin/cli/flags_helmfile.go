@@ -20,6 +20,7 @@ type PlatformFlags struct {
 	Helmfile, Releases, managed string
 }
 
+// Add adds the flags that say where the platform's values come from.
 func (p *PlatformFlags) Add(f Flags) {
 	f.Dir(&p.Helmfile, "helmfile", "take managed values from helmfile, run in this checkout of apl-core")
 	f.Releases(&p.Releases)

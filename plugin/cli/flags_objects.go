@@ -20,6 +20,7 @@ type ObjectFlags struct {
 	crds []string
 }
 
+// Add adds the flags that say where rendered objects come from.
 func (o *ObjectFlags) Add(f Flags) {
 	o.AtVersion, o.DefineKinds = f.platformCheckout, o.readCRDs
 	f.Dir(&o.Rendered, "rendered", "rendered -artifacts releases, as <namespace>-<releaseName>.yaml")
@@ -29,6 +30,7 @@ func (o *ObjectFlags) Add(f Flags) {
 	o.AddTarget(f)
 }
 
+// AddTarget adds the flags that describe the cluster to render for.
 func (o *ObjectFlags) AddTarget(f Flags) {
 	fallback := "the cluster's"
 	if f.Connection == nil {
@@ -39,6 +41,7 @@ func (o *ObjectFlags) AddTarget(f Flags) {
 	f.Mark(Rare, "kube-version", "api-versions")
 }
 
+// ArgoVersionFlag is the name of the flag with the version of Argo CD.
 const ArgoVersionFlag = "argocd-version"
 
 // AddArgoVersion adds the flag that a render or a preview advises if the version of Argo CD decides its result.
@@ -47,12 +50,14 @@ func (o *ObjectFlags) AddArgoVersion(f Flags) {
 	f.Mark(Rare, ArgoVersionFlag)
 }
 
+// AddCharts adds --charts, for a command that renders -artifacts releases.
 func (o *ObjectFlags) AddCharts(f Flags) {
 	f.Dir(&o.Checkout, "charts", "checkout of apl-core, to render -artifacts releases")
 	f.Mark(FromInputs, "charts")
 	f.addHelm()
 }
 
+// Validate returns an error for an invalid value of a flag.
 func (o *ObjectFlags) Validate() error {
 	kubeVersion := cmp.Or(o.KubeVersion, move.BuiltInKubernetes)
 	if _, err := version.ParseGeneric(kubeVersion); err != nil {

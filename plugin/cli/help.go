@@ -164,6 +164,7 @@ func SetUpHelp(root *cobra.Command) {
 	})
 }
 
+// AddGroup adds commands to the root, under one title in its help.
 func AddGroup(root *cobra.Command, title string, commands ...*cobra.Command) {
 	root.AddGroup(&cobra.Group{ID: title, Title: title + ":"})
 	for _, cmd := range commands {
@@ -201,6 +202,7 @@ func subcommands(cmd *cobra.Command) (names []string) {
 	return names
 }
 
+// NewCmdOptions returns the command kubectl apl options.
 func NewCmdOptions() *cobra.Command {
 	return &cobra.Command{
 		Use:     "options [COMMAND]",

@@ -97,6 +97,7 @@ func FindRepo(dir string) (string, error) {
 
 var errNoEnv = errors.New("env/ not found; pass the root of a values repo")
 
+// OpenTree opens the work tree of the values repo that FindRepo finds.
 func OpenTree(dir string) (*repotree.Tree, error) {
 	dir, err := FindRepo(dir)
 	if err != nil {
@@ -108,10 +109,12 @@ func OpenTree(dir string) (*repotree.Tree, error) {
 	return repotree.Open(dir)
 }
 
+// IsValuesRepo reports whether a folder is the root of a values repo.
 func IsValuesRepo(dir string) bool {
 	return dir != "" && repotree.CheckFolder("", filepath.Join(dir, "env")) == nil
 }
 
+// ErrEmptyInput is the error for an input of -f without objects.
 var ErrEmptyInput = errors.New("the input of -f holds no object; did the command that wrote it fail?")
 
 // EachInput opens each input of a flag, and calls read(name, reader) for it.

@@ -14,12 +14,16 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
+// FormatHTML is the format of a page that a reviewer approves.
+const FormatHTML = Format("html")
+
+// The next steps that many commands share.
 const (
-	FormatHTML = Format("html")
 	RunForReal = "run the same command without --dry-run"
 	RunAgain   = "fix the errors above, then run the same command again"
 )
 
+// StatusCommand returns the next step after most changes of a cluster.
 func StatusCommand() finding.Advice { return finding.Command("kubectl apl status") }
 
 // Outcome describes the result of applying a plan, for the end of the report.
@@ -94,6 +98,7 @@ func (c *Command) printData(data any) error {
 	}
 }
 
+// HumanReadable reports whether the format of -o is a report, and not data.
 func (c *Command) HumanReadable() bool {
 	formats := []Format{"", Table, Text, Wide, Markdown, FormatHTML}
 	return slices.Contains(formats, c.Format)
@@ -155,8 +160,10 @@ func (c *Command) FindingsToStderr(findings []finding.Finding) {
 	}
 }
 
+// NothingToDo returns the outcome of a run that has found everything as it should be.
 func NothingToDo() Outcome { return Outcome{Text: "Nothing to do.", Idle: true} }
 
+// Refused returns the outcome of a run whose checks have stopped it before any write.
 func Refused() Outcome { return Outcome{Text: "Nothing was written.", Next: RunAgain} }
 
 // ClusterOutcome returns the outcome of changes to the cluster. The begun argument is true if some changes may have

@@ -41,6 +41,7 @@ func (f Flags) WritesRepo() {
 	f.AddAllowDetached()
 }
 
+// AddAllowDetached adds --allow-detached.
 func (f Flags) AddAllowDetached() {
 	f.BoolVar(&f.Repo.AllowDetached, "allow-detached", false, "commit even if HEAD is detached")
 	f.Mark(Rare, "allow-detached")

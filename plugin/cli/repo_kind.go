@@ -84,6 +84,7 @@ func (c *Command) RefuseInArgoRepo(ctx context.Context, feature string, instead 
 	return ErrForPlatform(feature, instead)
 }
 
+// ErrForPlatform returns the error for a feature that needs a values repo. The advice can be empty.
 func ErrForPlatform(feature string, instead finding.Advice) error {
 	const works = "get, values, why, set, edit, validate, render and diff --base work here"
 	return finding.Errorf("%s is for App Platform, and this is another Argo CD repository; %s", feature, cmp.Or(instead, works))

@@ -29,6 +29,7 @@ func terminalSize(out io.Writer) (width, height int) {
 	return cmp.Or(width, MinWidth), height
 }
 
+// Getenv returns a variable of the environment, or "".
 func (c *Command) Getenv(name string) string {
 	value, _ := c.Env.Lookup(name)
 	return value

@@ -14,6 +14,7 @@ import (
 // WaitTime is long enough for one reconcile loop of apl-operator, which may have to create the root app first.
 const WaitTime = 10 * time.Minute
 
+// AddPush adds --push.
 func (f Flags) AddPush() { f.BoolVar(&f.Push, "push", false, "push the commit, fast-forward only") }
 
 // AddWait adds --wait, and --timeout unless the command has declared it before.
@@ -51,7 +52,7 @@ func (c *Command) WaitTimeout() time.Duration {
 	return WaitTime
 }
 
-// A log gets a line when the reason for a wait changes, but at most one in logPause. While the reason stays, it gets a
+// A log gets a line when the reason for a wait changes, but at most one in LogPause. While the reason stays, it gets a
 // short line after each logRepeat, so that a CI job does not look dead.
 const (
 	LogPause  = 5 * time.Second

@@ -28,6 +28,7 @@ type chartOptions struct {
 	branch    string // if set, commit to this branch instead of the current one
 }
 
+// NewCmdChart returns the command kubectl apl chart.
 func NewCmdChart(streams cli.Streams, env cli.Env, connection *cli.Connection) *cobra.Command {
 	options := func() *chartOptions { return &chartOptions{Command: cli.NewCommand(streams, env, connection)} }
 	return cli.NewParentCmd("chart", "Manage the chart of each environment",

@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
+// NewCmdController returns the command kubectl apl controller.
 func NewCmdController(streams cli.Streams, env cli.Env, connection *cli.Connection) *cobra.Command {
 	return cli.NewParentCmd("controller", "Install or suspend the controller that keeps git up to date", newCmdControllerManifests(streams),
 		newCmdControllerSuspend(streams, env, connection), newCmdControllerResume(streams, env, connection))

@@ -31,6 +31,7 @@ type reconcileOptions struct {
 	restore                         bool
 }
 
+// NewCmdReconcile returns the command kubectl apl reconcile.
 func NewCmdReconcile(streams cli.Streams, env cli.Env, connection *cli.Connection) *cobra.Command {
 	o := &reconcileOptions{Command: cli.NewCommand(streams, env, nil)}
 	f := o.Define(o.run, &cobra.Command{

@@ -18,6 +18,7 @@ type recordOptions struct {
 	withSecrets, outsideGit bool
 }
 
+// NewCmdRecord returns the command kubectl apl record.
 func NewCmdRecord(streams cli.Streams, env cli.Env, connection *cli.Connection) *cobra.Command {
 	o := &recordOptions{Command: cli.NewCommand(streams, env, connection)}
 	f := o.Define(o.run, &cobra.Command{

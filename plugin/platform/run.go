@@ -45,6 +45,7 @@ type runOptions struct {
 	timeout, startTimeout   time.Duration
 }
 
+// NewCmdRun returns the command kubectl apl run.
 func NewCmdRun(streams cli.Streams, env cli.Env, connection *cli.Connection) *cobra.Command {
 	o := &runOptions{Command: cli.NewCommand(streams, env, connection)}
 	f := o.Define(o.run, &cobra.Command{

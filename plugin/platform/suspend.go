@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
+// NewCmdSuspend returns the command kubectl apl suspend.
 func NewCmdSuspend(streams cli.Streams, env cli.Env, connection *cli.Connection) *cobra.Command {
 	c := cli.NewCommand(streams, env, connection)
 	var duration time.Duration
@@ -51,6 +52,7 @@ No commit, upgrade, restart or rollback ends that; only resume does.`,
 	return c.Cmd
 }
 
+// NewCmdResume returns the command kubectl apl resume.
 func NewCmdResume(streams cli.Streams, env cli.Env, connection *cli.Connection) *cobra.Command {
 	c := cli.NewCommand(streams, env, connection)
 	var request move.ResumeRequest

@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/managedfields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
@@ -149,7 +150,7 @@ func (o *objectComparer) compareObject(ctx context.Context, r manifest.Object) (
 	if !o.ServerSide {
 		return predicted()
 	}
-	applied, err := o.Cluster.ServerSideApply(ctx, desired, cluster.WriteOptions{Manager: argocd.FieldManager, DryRun: true}, true)
+	applied, err := o.Cluster.ServerSideApply(ctx, desired, cluster.WriteOptions{Manager: managedfields.ArgoCDManager, DryRun: true}, true)
 	if errors.Is(err, cluster.ErrRefused) {
 		if object, _ := predicted(); object != nil && object.answer.Refused() {
 			return object, nil // The answer explains why the dry run failed, without quoting a value.

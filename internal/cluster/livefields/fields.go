@@ -3,7 +3,6 @@ package livefields
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/managedfields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
@@ -83,7 +82,7 @@ func (c comparison) isIgnored(e managedfields.Entry) bool {
 
 // IsArgoCD reports whether a field manager is Argo CD's.
 func IsArgoCD(manager string) bool {
-	return manager == argocd.FieldManager || manager == "argocd-application-controller"
+	return manager == managedfields.ArgoCDManager || manager == "argocd-application-controller"
 }
 
 // concerns reports whether a difference from the live object is related to an edit. drift is the change that a sync would

@@ -99,7 +99,7 @@ func (k Kept) movedToArgoCD() []managedfields.Entry {
 		}
 	}
 	if !slices.ContainsFunc(entries, managedfields.Entry.IsSync) {
-		entries = append(entries, managedfields.New(argocd.FieldManager, kubefields.NestedString(k.live, "apiVersion")))
+		entries = append(entries, managedfields.New(managedfields.ArgoCDManager, kubefields.NestedString(k.live, "apiVersion")))
 	}
 	sync := &entries[slices.IndexFunc(entries, managedfields.Entry.IsSync)]
 	sync.Fields = sync.Fields.Union(moved)
@@ -118,8 +118,8 @@ func endTakeover(ctx context.Context, client *cluster.Client, a *argocd.Applicat
 	}
 	_ = json.Unmarshal([]byte(text), &record) // A damaged record claims nothing.
 	patch := cluster.ReplaceMetadata("annotations", argocd.TakenOver, text, "")
-	if record.IsOpen && a.Annotation(argocd.MigrationManager) == argocd.HelmManager {
-		patch = append(patch, cluster.ReplaceMetadata("annotations", argocd.MigrationManager, argocd.HelmManager, "")...)
+	if record.IsOpen && a.Annotation(argocd.MigrationManager) == managedfields.HelmManager {
+		patch = append(patch, cluster.ReplaceMetadata("annotations", argocd.MigrationManager, managedfields.HelmManager, "")...)
 	}
 	err := cluster.PatchApplication(client, a, patch...)(ctx, cluster.WriteOptions{Manager: cluster.FieldManager})
 	if errors.Is(err, cluster.ErrChanged) || errors.Is(err, cluster.ErrNotFound) { // Another run has been faster.

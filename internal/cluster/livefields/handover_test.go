@@ -15,6 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/livefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/managedfields"
 )
 
 const (
@@ -246,8 +247,8 @@ func testTakeover(t *testing.T, server *installer) {
 	r := server.install(t, helms[0], installedSettings)
 	for record, want := range map[string]string{
 		`{"uid":"1","objects":["ConfigMap a/b"],"open":true}`: "",
-		`{"uid":"1","objects":["ConfigMap a/b"]}`:             argocd.HelmManager,
-		"damaged": argocd.HelmManager,
+		`{"uid":"1","objects":["ConfigMap a/b"]}`:             managedfields.HelmManager,
+		"damaged": managedfields.HelmManager,
 	} {
 		r.declare(r.namespace, "metadata: {annotations: {"+argocd.MigrationManager+": helm, "+argocd.TakenOver+": '"+record+"'}}")
 		r.handOver()

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/managedfields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
@@ -73,7 +72,7 @@ func (k Kept) withoutDefaults(ctx context.Context, client Patcher) (Kept, error)
 	if len(k.fields) == 0 {
 		return k, nil
 	}
-	defaulted, err := client.PatchObject(ctx, k.live, removing(k.fields), cluster.WriteOptions{Manager: argocd.FieldManager, DryRun: true})
+	defaulted, err := client.PatchObject(ctx, k.live, removing(k.fields), cluster.WriteOptions{Manager: managedfields.ArgoCDManager, DryRun: true})
 	if err != nil {
 		return k, err
 	}

@@ -5,7 +5,6 @@ import (
 
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/managedfields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -31,7 +30,7 @@ func withSecretData(object map[string]any) map[string]any {
 // withStringDataOwner returns the managedFields of a live object, given its earlier manifest. If a Secret's stringData was
 // applied server-side, as Helm 4 does, nobody owns the stored keys, and no sync removes them. So those count as Helm's.
 func withStringDataOwner(entries []managedfields.Entry, before map[string]any) []managedfields.Entry {
-	unowned := managedfields.New(argocd.HelmManager, "v1")
+	unowned := managedfields.New(managedfields.HelmManager, "v1")
 	for key := range stringDataOf(before) {
 		path := fieldpath.MakePathOrDie("data", key)
 		if !slices.ContainsFunc(entries, func(e managedfields.Entry) bool { return e.Fields.Has(path) }) {

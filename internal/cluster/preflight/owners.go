@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/managedfields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -45,7 +46,7 @@ func (c *checker) owner(m argocd.Manager, apps []*argocd.Application) {
 	}
 	k := behaviorOf(m, " (ignored while spec.sources is set)")
 	severity, next := k.severity, k.next
-	if m.Name == argocd.FieldManager {
+	if m.Name == managedfields.ArgoCDManager {
 		if parents := c.parents(apps); parents != "" {
 			next = finding.Prose("owned by "+parents+": ") + next
 		}
@@ -128,7 +129,7 @@ func behaviorOf(m argocd.Manager, keep string) behavior {
 			"replace the applied file with the one in the values repo, or delete it"}},
 		{[]string{"kubectl-edit", "kubectl-patch", "kubectl-replace", "kubectl-create", "argocd-server", "argocd-application-controller", "kubectl-apl", "kubectl-apl-handoff"},
 			behavior{finding.Info, oneTimeChange, ""}},
-		{[]string{argocd.FieldManager}, behavior{finding.Warning, "another Application restores it on its next sync" + keep,
+		{[]string{managedfields.ArgoCDManager}, behavior{finding.Warning, "another Application restores it on its next sync" + keep,
 			"remove it from that Application, or pass that Application as --root-app"}},
 		{[]string{"argocd-applicationset-controller"},
 			behavior{finding.Warning, "an ApplicationSet regenerates it", "change its template"}},

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/managedfields"
 )
 
 // This file recognizes a stall: the API server refuses the status of an Application when the root app applies its file. An
@@ -68,7 +69,7 @@ func withOldStatus(root *argocd.Application, apps []*argocd.Application) (names 
 
 // applyRemovesOnly reports whether Argo CD's apply of a file without a status would remove a field, and leave the map that has it.
 func applyRemovesOnly(a *argocd.Application, field []string) bool {
-	isOther := func(w argocd.Write) bool { return w.Name != argocd.FieldManager || w.Operation != "Apply" }
+	isOther := func(w argocd.Write) bool { return w.Name != managedfields.ArgoCDManager || w.Operation != "Apply" }
 	owners := a.Writes(field...)
 	isRemoved := len(owners) > 0 && !slices.ContainsFunc(owners, isOther)
 	return isRemoved && slices.ContainsFunc(a.Writes(field[:len(field)-1]...), isOther)

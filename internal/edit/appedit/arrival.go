@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/livefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/managedfields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/random"
@@ -110,7 +110,7 @@ func otherManagers(m livefields.Missing) []string {
 func nextFor(m livefields.Missing, app string) finding.Advice {
 	others := otherManagers(m)
 	switch {
-	case slices.Contains(others, argocd.HelmManager): // Helm has run only once.
+	case slices.Contains(others, managedfields.HelmManager): // Helm has run only once.
 		return "get the command that removes it with " + finding.Command("kubectl apl diff", app, "--manifests", "--server-side")
 	case len(others) > 0:
 		return "make that manager leave the field alone"

@@ -26,12 +26,6 @@ const (
 // SkipMarker makes Argo CD skip any file of a folder that contains it (Argo CD 3.2, reposerver/repository).
 const SkipMarker = "+argocd:skip-file-rendering"
 
-// FieldManager is the field manager with which Argo CD applies the objects of an Application (ArgoCDSSAManager).
-const FieldManager = "argocd-controller"
-
-// HelmManager is the field manager of the objects that helm install has created.
-const HelmManager = "helm"
-
 // SkipsReconcile reports whether a value of the annotation SkipReconcile is true.
 func SkipsReconcile(value string) bool {
 	skip, _ := strconv.ParseBool(value) // Argo CD takes any other text for false too.

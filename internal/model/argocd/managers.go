@@ -1,8 +1,6 @@
 package argocd
 
-import (
-	"slices"
-)
+import "slices"
 
 // Manager is a field manager, as recorded in managedFields.
 type Manager struct {

@@ -9,7 +9,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -49,12 +48,12 @@ func (e Entry) MarshalJSON() ([]byte, error) {
 }
 
 // IsHelm reports whether Helm has written the entry. Helm 3 leaves the operation Update, and Helm 4 the operation Apply.
-func (e Entry) IsHelm() bool { return e.Manager == argocd.HelmManager && e.Subresource == "" }
+func (e Entry) IsHelm() bool { return e.Manager == HelmManager && e.Subresource == "" }
 
 // IsSync reports whether the entry is that of Argo CD's server-side apply. The next sync removes each field that only this
 // entry has, if the manifest lacks the field.
 func (e Entry) IsSync() bool {
-	return e.Manager == argocd.FieldManager && e.Operation == "Apply" && e.Subresource == ""
+	return e.Manager == ArgoCDManager && e.Operation == "Apply" && e.Subresource == ""
 }
 
 // Below returns the entry with only the fields below a child, and with paths that start there. An entry that has a child as a

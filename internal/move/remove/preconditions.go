@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/managedfields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -175,7 +176,7 @@ func (p *Plan) checkOperator(ctx context.Context, severity finding.Severity, gat
 // checkFieldManagers warns about unknown field managers of the spec, such as a pipeline. Such a tool may recreate the
 // Application.
 func (p *Plan) checkFieldManagers() {
-	known := []string{cluster.FieldManager, "apl-operator", argocd.FieldManager, "argocd-application-controller", "argocd-server", "kubectl-edit", "kubectl-patch"}
+	known := []string{cluster.FieldManager, "apl-operator", managedfields.ArgoCDManager, "argocd-application-controller", "argocd-server", "kubectl-edit", "kubectl-patch"}
 	var names []string
 	for _, m := range p.live.FieldManagers("spec") {
 		if !slices.Contains(known, m.Name) && !slices.Contains(names, m.Name) {

@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/managedfields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/backup"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -82,7 +83,7 @@ func chooseOwner(e backup.Entry, live *argocd.Application, override string) (arg
 
 func rank(m argocd.Manager) int {
 	switch {
-	case m.Operation == operationApply && m.Name != argocd.FieldManager:
+	case m.Operation == operationApply && m.Name != managedfields.ArgoCDManager:
 		return 0
 	case m.Operation == operationApply:
 		return 1
@@ -94,7 +95,7 @@ func rank(m argocd.Manager) int {
 func specOwners(a *argocd.Application) (list []argocd.Manager) {
 	for _, e := range managedFields(a) {
 		m := argocd.Manager{Name: kubefields.NestedString(e, "manager"), Operation: kubefields.NestedString(e, "operation")}
-		if m.Operation == operationApply && m.Name != argocd.FieldManager && kubefields.NestedMap(e, "fieldsV1", "f:spec") != nil {
+		if m.Operation == operationApply && m.Name != managedfields.ArgoCDManager && kubefields.NestedMap(e, "fieldsV1", "f:spec") != nil {
 			list = append(list, m)
 		}
 	}
@@ -119,7 +120,7 @@ func (t target) ownsSource(live *argocd.Application) bool {
 func (t target) fromMigration(entry map[string]any) bool {
 	name := kubefields.NestedString(entry, "manager")
 	isOfSubresource := kubefields.NestedString(entry, "subresource") != ""
-	isArgoOrOurs := name == argocd.FieldManager || name == cluster.FieldManager
+	isArgoOrOurs := name == managedfields.ArgoCDManager || name == cluster.FieldManager
 	if isOfSubresource || !isArgoOrOurs {
 		return false
 	}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/managedfields"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
 )
 
@@ -77,7 +78,7 @@ func hasSource(a *argocd.Application) bool {
 func reverter(a *argocd.Application) string {
 	git := a.Writes("spec", "sources")
 	if len(git) == 0 {
-		git = slices.DeleteFunc(a.Writes("spec"), func(w argocd.Write) bool { return w.Name != argocd.FieldManager })
+		git = slices.DeleteFunc(a.Writes("spec"), func(w argocd.Write) bool { return w.Name != managedfields.ArgoCDManager })
 	}
 	var last argocd.Write
 	for _, w := range a.Writes("spec", "source") {

@@ -152,7 +152,11 @@ func (v View) App(a applist.App) *report.Report {
 		}
 	}
 	r := newReport(phrase.Join(" ", verdict, attention(a.NeedAttention)), a.Findings, facts, files, report.Group{Title: "OVERRIDES", Lines: v.first(a.Overrides, maxRows)})
-	r.Next = []finding.Advice{finding.Command("kubectl apl values", a.App), finding.Command("kubectl apl history", a.App)}
+	values := finding.Command("kubectl apl values", a.App)
+	if a.Files.Application == "" { // Only the Application names the chart.
+		values = values.With("--skip-charts")
+	}
+	r.Next = []finding.Advice{values, finding.Command("kubectl apl history", a.App)}
 	if a.NeedAttention > 0 {
 		r.Next = []finding.Advice{finding.Command("kubectl apl get --overrides", a.App)}
 	}
