@@ -218,7 +218,7 @@ func testLeaderDies(p platform, want outcome) {
 }
 
 // testTwoLeaders shows that git does not depend on the Lease, which a stalled leader can lose without noticing.
-// One leader can publish the copy of a custom file from a clone that lacks the other's last commit. Its next poll mends that.
+// A leader whose clone is behind publishes no copy of a custom file, so the copies can come a round later.
 func testTwoLeaders(p platform, want outcome) {
 	one, other := p.run(nil), p.run(nil)
 	p.awaitSuccess(one)

@@ -61,7 +61,7 @@ func (r *run) checkIgnoredFlags() {
 		return
 	}
 	for _, u := range r.units {
-		if u.application == nil || !r.selected.touches(append(u.files(), layout.AppsFile, settings.SettingsFile(u.id))...) {
+		if u.application == nil || !r.selected.touches(append(u.files(), layout.AppsFile, settings.FileOfApp(u.id))...) {
 			continue
 		}
 		if warning, isIgnored := flags.IgnoredFlag(u.id); isIgnored {

@@ -44,6 +44,12 @@ func (c *controller) poll(ctx context.Context, q queue) {
 // unreadable stands for the head of a branch that cannot be read.
 const unreadable = "unreadable"
 
+// isBehind reports whether the remote branch has moved since the last sync or push. The next poll then starts a round.
+func (c *controller) isBehind(ctx context.Context) bool {
+	tip, _ := c.remoteTip(ctx)
+	return tip != unreadable && tip != c.head.Load()
+}
+
 // remoteTip returns the head of the branch that the git Secret names, or unreadable, and that branch.
 func (c *controller) remoteTip(ctx context.Context) (string, liveapps.Branch) {
 	access, err := c.access(ctx)

@@ -220,6 +220,7 @@ func (r *round) record(a reconcile.App, pushed bool) {
 // collect commits the submissions. It does nothing unless the webhook is installed, which creates their namespace.
 func (r *round) collect(ctx context.Context) error {
 	request := move.CollectRequest{Write: r.write(), CatalogNamespace: r.WebhookNamespace, SkipCI: true, Helm: r.helm, Interrupt: r.interruptible}
+	request.IsBehind = r.isBehind
 	result, err := move.Collect(ctx, r.deps(), request)
 	if result.Plan == nil {
 		return r.unlessNoWebhook("submissions are not collected", err)

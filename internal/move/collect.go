@@ -44,6 +44,8 @@ type CollectRequest struct {
 	// Interrupt is nil if a person runs the workflow. Otherwise the run has limited time for charts, and if it needs one
 	// after Interrupt has ended, it returns ErrInterrupted and writes nothing.
 	Interrupt context.Context
+	// IsBehind reports whether the remote branch has a commit that the clone lacks. It is nil if a person runs the workflow.
+	IsBehind func(context.Context) bool
 }
 
 // CollectResult is the output of Collect.
@@ -98,7 +100,7 @@ func Collect(ctx context.Context, deps Deps, request CollectRequest) (result Col
 	}
 	// The copies come first, so that a submitter who sees an outcome can read the file that it refers to. Each step runs
 	// even if another has failed. They tend to fail for one cause, so only one error is returned.
-	errCopies := r.publishCopies(ctx, client)
+	errCopies := r.publishCopies(ctx, client, request.IsBehind)
 	errMark := plan.Mark(ctx, client, request.NoCommit)
 	errOutcomes := r.recordOutcomes(ctx, client, plan, in.ConfigMaps)
 	switch {

@@ -54,8 +54,9 @@ func ReadCopy(ctx context.Context, client *cluster.Client, id app.ID) (string, e
 	return text, nil
 }
 
-// publishCopies makes the copies in the cluster match the custom files of HEAD. It writes only those that differ.
-func (r *run) publishCopies(ctx context.Context, client *cluster.Client) error {
+// publishCopies makes the copies in the cluster match the custom files of HEAD. It writes only those that differ, and none
+// from a clone that is behind: a second leader may have published newer ones. The function isBehind can be nil.
+func (r *run) publishCopies(ctx context.Context, client *cluster.Client, isBehind func(context.Context) bool) error {
 	wanted, err := r.copies(ctx)
 	if err != nil {
 		return fmt.Errorf("read the custom files in HEAD: %w", err)
@@ -63,6 +64,13 @@ func (r *run) publishCopies(ctx context.Context, client *cluster.Client) error {
 	list, err := client.ConfigMaps(ctx, submission.Namespace, submission.Label+"="+copyLabel)
 	if err != nil {
 		return err
+	}
+	differs := func(live corev1.ConfigMap) bool {
+		return wanted[live.Name] == nil || !sameData(&live, wanted[live.Name])
+	}
+	wouldWrite := len(list) != len(wanted) || slices.ContainsFunc(list, differs)
+	if wouldWrite && isBehind != nil && isBehind(ctx) {
+		return nil
 	}
 	var failed error // the first error; one copy that fails does not keep the others from being written
 	for i := range list {

@@ -33,6 +33,7 @@ type collector struct {
 	next     http.RoundTripper
 	methods  map[string]int
 	warnings []string
+	isBehind bool
 }
 
 func (c *collector) RoundTrip(request *http.Request) (*http.Response, error) {
@@ -46,7 +47,8 @@ func (c *collector) collect(t *testing.T) move.CollectResult {
 	deps := c.deps()
 	deps.Namespace, deps.Cluster = "argocd", func() (*cluster.Client, error) { return c.client, nil }
 	deps.Warn = func(format string, args ...any) { c.warnings = append(c.warnings, fmt.Sprintf(format, args...)) }
-	result, err := move.Collect(t.Context(), deps, move.CollectRequest{SkipCI: true, CatalogNamespace: "default"})
+	isBehind := func(context.Context) bool { return c.isBehind }
+	result, err := move.Collect(t.Context(), deps, move.CollectRequest{SkipCI: true, CatalogNamespace: "default", IsBehind: isBehind})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -67,6 +69,7 @@ func TestCollect(t *testing.T) {
 		t.Errorf("without the namespace: warnings %q", c.warnings)
 	}
 	c.server.Namespace(t, submission.Namespace)
+	t.Run("Behind", c.testBehind)
 	t.Run("Disabled", c.testDisabled)
 	t.Run("Copies", c.testCopies)
 	t.Run("Submissions", c.testSubmissions)
@@ -222,5 +225,15 @@ func (c *collector) testQuota(t *testing.T) {
 	}
 	if text, err := move.ReadCopy(t.Context(), c.client, app.ID{Namespace: "many", Release: "a0"}); text != "replicas: 7\n" {
 		t.Errorf("an existing copy needs no quota: %q, %v", text, err)
+	}
+}
+
+// testBehind holds that a clone which lacks a commit publishes no copy, although the cluster has none yet.
+func (c *collector) testBehind(t *testing.T) {
+	c.isBehind = true
+	c.collect(t)
+	c.isBehind = false
+	if c.methods[http.MethodPatch] > 0 {
+		t.Errorf("the requests were %v", c.methods)
 	}
 }

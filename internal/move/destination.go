@@ -25,7 +25,7 @@ func (r *run) checkDestination(ctx context.Context, rootApp, name string) error 
 		return nil
 	}
 	if reads, hasMoved := r.movedFrom(ctx, rootApp, named); hasMoved {
-		return finding.Errorf("Argo CD now reads %s, but this clone's Application files name %s, so nothing was written; first run: %s", //nolint:staticcheck // It is a name.
+		return finding.Errorf("Argo CD now reads %s, but this clone's Application files name %s, so nothing was written; first run: %s",
 			reads, named, reads.SwitchCommand(r.repo.Root(), named))
 	}
 	branch, pushed := argocd.ShortRevision(named.Revision), r.branch.Upstream.Branch

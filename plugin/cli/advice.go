@@ -61,13 +61,3 @@ func (a Advisor) completeError(err error) error {
 	}
 	return err
 }
-
-// rewordedError has another text than the error that it wraps.
-type rewordedError struct {
-	cause error
-	text  string
-}
-
-func (e rewordedError) Error() string { return e.text }
-
-func (e rewordedError) Unwrap() error { return e.cause }

@@ -184,3 +184,13 @@ func (c *Command) ClusterOutcome(ctx context.Context, err error, begun bool, tex
 	}
 	return Outcome{Err: err, Partial: true}
 }
+
+// rewordedError has another text than the error that it wraps.
+type rewordedError struct {
+	cause error
+	text  string
+}
+
+func (e rewordedError) Error() string { return e.text }
+
+func (e rewordedError) Unwrap() error { return e.cause }

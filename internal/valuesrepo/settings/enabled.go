@@ -101,8 +101,8 @@ func (f EnabledFlags) IgnoredFlag(id app.ID) (finding.Finding, bool) {
 	return warning, reading.State == Off
 }
 
-// SettingsFile returns the file of env/apps that IgnoredFlag reads for a release.
-func SettingsFile(id app.ID) string { return appFile(appOf(id)) }
+// FileOfApp returns the file of env/apps that IgnoredFlag reads for a release.
+func FileOfApp(id app.ID) string { return appFile(appOf(id)) }
 
 // appOf returns the name under which the settings have a release that is always installed.
 func appOf(id app.ID) string {
