@@ -192,6 +192,7 @@ func TestSecretSays(t *testing.T) {
 		Message: "secret-named-key: plaintext value under a secret-like key",
 		Next: "use a reference (existingSecret, secretKeyRef), or accept the place under secrets: in .apl.yaml: " +
 			`- {app: shop/web, path: "db[\"pass word\"].password", rule: secret-named-key, reason: "..."}`,
+		Secret: finding.Secret{Rule: "secret-named-key"},
 	}}
 	if diff := cmp.Diff(want, list); diff != "" {
 		t.Errorf("(-want +got)\n%s", diff)

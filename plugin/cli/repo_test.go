@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // TestWriteOvertaken holds that a run which another overtook does not claim to have left files in the work tree.
@@ -16,7 +17,7 @@ func TestWriteOvertaken(t *testing.T) {
 	}{
 		{false, nil, overtaken},
 		{false, gitrepo.ErrNothingToCommit, overtaken},
-		{true, nil, Outcome{Text: "Wrote 2 files to the work tree; nothing was committed.", Next: "git status"}},
+		{true, nil, Outcome{Text: "Wrote 2 files to the work tree; nothing was committed.", Next: finding.Git("", "status")}},
 	} {
 		c := NewCommand(Streams{}, Env{}, nil)
 		c.Repo.NoCommit = tc.noCommit

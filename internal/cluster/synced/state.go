@@ -86,7 +86,7 @@ func (w *waiter) checkRootSync(ctx context.Context) (pending, error) {
 	case failure == nil:
 		return pending{}, nil
 	case failure.HasEnded:
-		return pending{}, rootGaveUpError("the apps have synced, but " + w.explain(ctx, failure))
+		return pending{}, rootGaveUpError{"the apps have synced, but " + w.explain(ctx, failure)}
 	}
 	state := awaiting("the root app " + w.RootApp + " fails to sync, and is tried again")
 	if !failure.IsStall() { // orStall explains a stall in any state.
@@ -96,10 +96,10 @@ func (w *waiter) checkRootSync(ctx context.Context) (pending, error) {
 }
 
 // rootGaveUpError matches ErrStuck, whose own words would deny that the values have arrived.
-type rootGaveUpError finding.Advice
+type rootGaveUpError struct{ message finding.Advice }
 
-func (e rootGaveUpError) Error() string          { return e.Advice().String() }
-func (e rootGaveUpError) Advice() finding.Advice { return finding.Advice(e) }
+func (e rootGaveUpError) Error() string          { return e.message.String() }
+func (e rootGaveUpError) Advice() finding.Advice { return e.message }
 func (rootGaveUpError) Unwrap() error            { return ErrStuck }
 
 const checkController = "check that argocd-application-controller runs"

@@ -169,7 +169,7 @@ func TestDropSource(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			for _, f := range one(t, application(tc.name, "", tc.spec)).LiveValues().Warnings {
 				if f.Rule == argocd.RuleDeadSource {
-					if diff := cmp.Diff("remove it from the live Application: "+tc.want, f.Next); diff != "" {
+					if diff := cmp.Diff("remove it from the live Application: "+tc.want, f.Next.String()); diff != "" {
 						t.Errorf("%s: (-want +got)\n%s", tc.reason, diff)
 					}
 					return

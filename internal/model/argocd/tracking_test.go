@@ -90,7 +90,7 @@ func TestProtectObject(t *testing.T) {
 
 func TestPauseOperator(t *testing.T) {
 	const scale = "kubectl scale deployment apl-operator -n apl-operator --replicas=0"
-	if got := argocd.PauseOperator(nil); got != scale {
+	if got := argocd.PauseOperator(nil); got.String() != scale {
 		t.Errorf("got %s", got)
 	}
 	own := func(automated any) *argocd.Application {
@@ -101,7 +101,7 @@ func TestPauseOperator(t *testing.T) {
 		}
 		return a
 	}
-	if got := argocd.PauseOperator(own(map[string]any{"prune": true})); got != scale {
+	if got := argocd.PauseOperator(own(map[string]any{"prune": true})); got.String() != scale {
 		t.Errorf("it does not heal itself: got %s", got)
 	}
 	if got := argocd.PauseOperator(own(map[string]any{"selfHeal": true})); got.String() != (argocd.EndAutomation("argocd", argocd.OperatorApp) + " (or Argo CD scales it up again), then " + scale).String() {

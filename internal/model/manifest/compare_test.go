@@ -209,6 +209,7 @@ func TestNoise(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+			noiseAfter = slices.DeleteFunc(noiseAfter, func(d manifest.Difference) bool { return d.Change != manifest.Renamed })
 			differences, err := manifest.Compare(before, after, slices.Concat(noise, noiseAfter)...)
 			if err != nil {
 				t.Fatal(err)

@@ -35,7 +35,7 @@ func TestHideInReportMissesNoText(t *testing.T) {
 		}
 	})
 	// An annotation in CI needs the real name of its file, which git shows anyway. The reason for a loss is added later.
-	if diff := cmp.Diff([]string{"Apps.File", "Apps.AcceptedLoss", "Apps.Findings.File"}, missed); diff != "" {
+	if diff := cmp.Diff([]string{"Apps.File", "Apps.AcceptedLoss", "Apps.Findings.File", "Apps.Findings.OtherFile"}, missed); diff != "" {
 		t.Errorf("the texts that keep a secret (-want +got):\n%s", diff)
 	}
 }

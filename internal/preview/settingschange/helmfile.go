@@ -12,7 +12,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/release"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/helmfileinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -126,8 +125,8 @@ func (r *round) run(ctx context.Context, core Core, envFiles map[string][]byte, 
 	case errors.Is(err, release.ErrNoHelmfile):
 		return fmt.Errorf("--helmfile: %w; install helmfile and helm, or leave out the flag", release.ErrNoHelmfile)
 	case errors.Is(err, release.ErrHelmfile), errors.Is(err, release.ErrRegistry):
-		return refusal(finding.Advicef("helmfile fails for %s at %s (%s); %s shows its output",
-			name, r.version, lastOutput(err), finding.Command("kubectl apl reconcile --helmfile DIR --dry-run")))
+		return refusal(fmt.Sprintf("helmfile fails for %s at %s (%s); kubectl apl reconcile --helmfile DIR --dry-run shows its output",
+			name, r.version, lastOutput(err)))
 	case err != nil:
 		return err
 	}

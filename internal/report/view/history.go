@@ -77,7 +77,7 @@ func (v View) historyEntry(e history.Entry, listsAll bool) report.Group {
 	if more := len(e.Changes) - len(changes); more > 0 {
 		g.Items = append(g.Items, finding.Count(more, "more value")+" (-o wide lists them)")
 	}
-	if len(e.Undo) > maxUndo && !listsAll {
+	if len(e.Undo.String()) > maxUndo && !listsAll {
 		e.Undo = "-o wide shows the long command, and --path KEY that for one key"
 	}
 	g.Undo = slices.DeleteFunc([]finding.Advice{e.Undo, finding.Prose(e.UndoNote)}, func(text finding.Advice) bool { return text == "" })
