@@ -20,8 +20,10 @@ var (
 	nextCommand = regexp.MustCompile(`(?m)kubectl apl (.*?)(?: \| .*| && .*)?$|^Next   add (--[a-z-]+) to `)
 	// placeholder matches a word that the user has to replace.
 	placeholder = regexp.MustCompile(`\b(?:APP|BACKUP|DIR|FIELD|IMAGE|KEY|KIND|OLD|RULE|TEXT|URL)\b`)
-	// lacksInput matches the errors for what a script can lack: a cluster, a chart, a values repo or its history.
-	lacksInput = regexp.MustCompile(`no cluster|kubeconfig|connection refused|download the charts once|no values repo here|not a git repository`)
+	// lacksInput matches the errors for what a script can lack: a cluster or parts of one, a permission, a chart, a checkout of
+	// apl-core, a values repo or its history.
+	lacksInput = regexp.MustCompile(`no cluster|kubeconfig|connection refused|argocd-cm .*: not found|no Application found in|forbidden: |` +
+		`download the charts once|apl-core: no such file|no values repo here|not a git repository`)
 )
 
 // runNextCommands runs each command of the plugin that the last report has under Next, as a dry run, and fails if one is refused.

@@ -54,13 +54,12 @@ func (c call) canICommand() finding.Advice {
 }
 
 // impersonationFlags returns the client's impersonation settings as kubectl flags.
-func (c *Client) impersonationFlags() string {
-	flags := ""
+func (c *Client) impersonationFlags() (flags []string) {
 	if user := c.config.Impersonate.UserName; user != "" {
-		flags += " --as=" + user
+		flags = append(flags, "--as="+user)
 	}
 	for _, group := range c.config.Impersonate.Groups {
-		flags += " --as-group=" + group
+		flags = append(flags, "--as-group="+group)
 	}
 	return flags
 }
@@ -80,7 +79,7 @@ func (c *Client) explain(ctx context.Context, what call, err error) error {
 	case ctx.Err() != nil && !errors.Is(context.Cause(ctx), errTooSlow):
 		return fmt.Errorf("%s: %w", what, context.Cause(ctx))
 	case apierrors.IsForbidden(err):
-		return finding.Errorf("%s: %w: request access, then check with: %s%s", what, ErrForbidden, what.canICommand(), c.impersonationFlags())
+		return finding.Errorf("%s: %w: request access, then check with: %s", what, ErrForbidden, what.canICommand().With(c.impersonationFlags()...))
 	case apierrors.IsUnauthorized(err):
 		return fmt.Errorf("%s: 401 Unauthorized; log in again, or use another --context", what)
 	case apierrors.IsNotFound(err) && what.name == "" && strings.HasSuffix(what.resource, ".argoproj.io"):
