@@ -90,7 +90,7 @@ func TestStages(t *testing.T) {
 	const (
 		again   = "kubectl annotate applications.argoproj.io gitops-ns-argocd -n argocd argocd.argoproj.io/refresh=normal --overwrite"
 		dropApp = "kubectl apl handoff app/docs/wiki"
-		follow  = "kubectl apl reconcile --push --wait --repo=values"
+		follow  = "kubectl apl reconcile --push --wait"
 	)
 	for _, step := range []struct {
 		reason string
@@ -100,7 +100,7 @@ func TestStages(t *testing.T) {
 		next   string
 	}{
 		{"the operator makes it", func() { l.apply("apl-operator", inline) }, status.Inline, "", "kubectl apl migrate --help"},
-		{"migrate writes its files", func() { l.in.Repo = written().repo() }, status.Written, "", "kubectl apl bootstrap --repo=values"},
+		{"migrate writes its files", func() { l.in.Repo = written().repo() }, status.Written, "", "kubectl apl bootstrap"},
 		{"there is a root app, which does not find them", func() { l.apply("kubectl-apl", root) }, status.Written, "", "git -C values push"},
 		{"they are pushed, and the root app is synced by hand", func() { l.patch("argocd-application-controller", "gitops-ns-argocd", found) }, status.Written, "", "kubectl apl handoff apps"},
 		{"somebody syncs it: the old source stays", func() { l.apply("argocd-controller", moved) }, status.Leftover, "", dropApp},
