@@ -64,13 +64,13 @@ func shellWords(ts *testscript.TestScript, line string) []string {
 }
 
 // asDryRun returns the arguments of a command that writes nothing and ends by itself. It returns nil for a command that
-// opens an editor.
+// has no such form.
 func asDryRun(args []string) []string {
 	cmd, _, err := plugin.NewCmdRoot(cli.Streams{}, cli.Env{}).Find(args)
 	switch {
 	case err != nil:
 		return args
-	case cmd.Name() == "edit":
+	case slices.Contains([]string{"edit", "record", "resume", "suspend"}, cmd.Name()):
 		return nil
 	}
 	writes := []string{"--write", "--no-commit", "--push", "--wait", "--watch", "--yes"}
