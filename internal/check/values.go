@@ -83,12 +83,6 @@ func (c *valueCheck) text(file string, text []byte) *values.Document {
 		return nil
 	}
 	c.files = append(c.files, helmtemplate.ValuesFile{Name: file, Text: text})
-	if bytes.HasSuffix(text, []byte("\n")) || !c.run.in.Config.Helm.Is4() { // Helm 4 adds a missing newline
-		if doc, ok := values.Skim(file, text); ok { // most files are valid and need no line numbers
-			c.secrets(doc)
-			return doc
-		}
-	}
 	doc, err := c.run.in.Config.Helm.Parse(file, text)
 	if err != nil {
 		c.unreadable(file, err)

@@ -132,9 +132,6 @@ func (p parsedText) mistakes() (invalid []*values.Error, duplicates []Duplicate)
 
 func (f File) mistakesOfDocuments() (invalid []*values.Error, duplicates []Duplicate) {
 	for doc := range f.Documents() {
-		if _, isClean := values.Skim(f.Name, doc.Text); isClean {
-			continue
-		}
 		parsed, err := values.Parse(f.Name, doc.Text)
 		if err != nil {
 			_, err = doc.Decode() // Kubernetes accepts more than Helm's values.

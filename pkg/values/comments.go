@@ -15,12 +15,6 @@ import (
 // document, or if yaml.v3 cannot parse the text, everything from a line's first "#" counts as a comment. Line numbers
 // count all line breaks of YAML 1.1, not only LF.
 func (d *Document) Comments(visit func(line int, text string)) {
-	if d.skimmed != nil {
-		if d.skimmed.comments != nil {
-			visitBlocks(d.skimmed.lines, d.skimmed.comments, visit)
-		}
-		return
-	}
 	if !strings.Contains(d.text, "#") {
 		return
 	}

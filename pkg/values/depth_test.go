@@ -28,9 +28,6 @@ func TestDepthLimit(t *testing.T) {
 					t.Errorf("got %v, want %q", err, tc.want)
 				}
 			}
-			if _, ok := Skim("v", []byte(tc.text)); ok != (tc.want == "") {
-				t.Errorf("Skim(...) = %v, unlike Parse", ok)
-			}
 		})
 	}
 	object, err := DecodeObject("o", []byte("d: "+nest(511, "[", "]")))

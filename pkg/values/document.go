@@ -44,7 +44,6 @@ type Document struct {
 	keys   keyIndex       // index of wide mappings
 
 	document *yamlv3.Node // the parent of root
-	skimmed  *skimmed     // set only by Skim
 
 	parts []*Document // the documents merged by ParseAll; nil for a single one
 	above int         // if this is one of several merged documents, the lines before it in the file

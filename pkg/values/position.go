@@ -19,9 +19,6 @@ func (d *Document) Locate(path Path) (line, column, depth int) {
 	if d.parts != nil {
 		return d.locateInParts(path)
 	}
-	if d.skimmed != nil {
-		d = d.skimmed.parsed()
-	}
 	n := d.root
 	if n == nil {
 		return 0, 0, 0

@@ -43,14 +43,10 @@ func ReadPlainMap(text []byte, number Number) (map[string]any, bool) {
 	if err := yamlv2.Unmarshal(text, &root); err != nil {
 		return nil, false
 	}
-	converted, ok := ConvertPlain(root, number)
+	converted, ok := number.convert(root, 0)
 	tree, isMap := converted.(map[string]any)
 	return tree, ok && isMap
 }
-
-// ConvertPlain returns a result of the YAML parser in the types of JSON. It reports false for a key that is no string, invalid
-// UTF-8, infinity and NaN.
-func ConvertPlain(parsed any, number Number) (any, bool) { return number.convert(parsed, 0) }
 
 func (number Number) convert(parsed any, depth int) (any, bool) {
 	if depth > maxDepth {

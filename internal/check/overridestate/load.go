@@ -68,7 +68,7 @@ func loadAt(log *filelog.Log, commit string, id app.ID, major helmversion.Major)
 		if err != nil {
 			return nil, err
 		}
-		return valuesinput.For(major).Skim(file, text)
+		return valuesinput.For(major).Parse(file, text)
 	}
 	a.ID = id
 	if a.Managed, err = parse(layout.ManagedFile(id)); err != nil {

@@ -289,7 +289,7 @@ func (h *History) valueAt(commit, file string, key values.Path) (any, error) {
 		if err != nil {
 			return nil, err
 		}
-		doc, err := h.parser.Skim(file, text)
+		doc, err := h.parser.Parse(file, text)
 		if err != nil {
 			return nil, err
 		}

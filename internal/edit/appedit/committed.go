@@ -55,7 +55,7 @@ func (r Repo) committedFiles(id app.ID) map[string][]byte {
 		case file == layout.ManagedFile(id) && removeSameKeys(inHead, inWorkTree): // An edit changes only which keys this file leaves out.
 			continue
 		}
-		if _, err := valuesinput.For(r.Helm).Skim(file, inHead); err != nil {
+		if _, err := valuesinput.For(r.Helm).Parse(file, inHead); err != nil {
 			return nil
 		}
 		files[file] = inHead

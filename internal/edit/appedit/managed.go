@@ -221,7 +221,7 @@ func withOverridesAt(ctx context.Context, a App, repo *gitrepo.Repo, commit stri
 	if err != nil {
 		return App{}, err
 	}
-	overrides, err := parser.Skim(a.EditFile, text)
+	overrides, err := parser.Parse(a.EditFile, text)
 	if err != nil {
 		return App{}, err
 	}
@@ -237,7 +237,7 @@ func withOverridesAt(ctx context.Context, a App, repo *gitrepo.Repo, commit stri
 	if err != nil {
 		return App{}, err
 	}
-	managed, err := parser.Skim(a.Layers[managedLayer].File, body)
+	managed, err := parser.Parse(a.Layers[managedLayer].File, body)
 	return a.withLayer(managedLayer, body, managed), err
 }
 

@@ -205,7 +205,7 @@ func (a *App) readOverrides(repo inventory.Repo, detector *secret.Detector) erro
 	if err != nil {
 		return fmt.Errorf("%s: %w", a.Files.Custom, err)
 	}
-	custom, err := valuesinput.For(repo.Helm).Skim(a.Files.Custom, text)
+	custom, err := valuesinput.For(repo.Helm).Parse(a.Files.Custom, text)
 	if err != nil {
 		return err
 	}

@@ -91,7 +91,7 @@ func (r *Repo) secretsAround(ctx context.Context, last map[app.ID]*commit, reque
 	search := func(file string, read func() ([]byte, error)) {
 		group.Go(func() error {
 			text, _ := read() // A file that is missing or broken has no values to search.
-			doc, _ := valuesinput.For(request.WorkTree.Helm).Skim(file, text)
+			doc, _ := valuesinput.For(request.WorkTree.Helm).Parse(file, text)
 			found := detector.Texts(valuesOf(doc))
 			found = append(found, secretvalues.Texts(secretvalues.Suspects(valuesOf(doc)))...)
 			mutex.Lock()

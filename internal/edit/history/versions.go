@@ -81,7 +81,7 @@ func versionOf(doc *values.Document) version {
 
 func (p *player) parse(file string, text []byte) version {
 	if strings.HasPrefix(file, layout.ValuesDir+"/") {
-		doc, err := valuesinput.For(p.Helm).Skim(file, text)
+		doc, err := valuesinput.For(p.Helm).Parse(file, text)
 		if err != nil {
 			return version{err: err}
 		}

@@ -39,16 +39,6 @@ func (major For) Parse(name string, text []byte) (*values.Document, error) {
 	return helmversion.Major(major).Parse(name, text)
 }
 
-// Skim is like Parse, but faster for most files. Its document cannot be edited; see values.Skim.
-func (major For) Skim(name string, text []byte) (*values.Document, error) {
-	if bytes.HasSuffix(text, []byte("\n")) { // Both versions of Helm read a single document alike then.
-		if doc, ok := values.Skim(name, text); ok && !HasSOPS(doc) {
-			return doc, nil
-		}
-	}
-	return major.Parse(name, text)
-}
-
 // Encrypted returns the finding for a file that is encrypted. Such a file must not be edited or replaced either.
 func Encrypted(name string, text []byte) (finding.Finding, bool) {
 	tool := encryptedWith(text)
