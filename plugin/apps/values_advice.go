@@ -30,7 +30,7 @@ func (o *valuesOptions) adviseOnFlags(edits *appedit.Edits) {
 	}
 	for _, a := range edits.Apps {
 		for i, f := range a.Change.Findings {
-			a.Change.Findings[i].Next = finding.Prose(strings.Replace(f.Next.String(), apitypes.Quote, advice, 1))
+			a.Change.Findings[i].Next = f.Next.Map(strings.NewReplacer(apitypes.Quote, advice).Replace)
 		}
 	}
 }

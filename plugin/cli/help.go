@@ -154,7 +154,7 @@ func SetUpHelp(root *cobra.Command) {
 		if cmd.HasParent() && cmd.HasSubCommands() && cmd.Flags().NArg() > 0 { // the subcommand is mistyped, not the flag
 			return onlySubcommands(cmd, cmd.Flags().Args())
 		}
-		next := finding.Prose("")
+		var next finding.Advice
 		if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok && unknown.GetSpecifiedShortnames() == "" {
 			var known []string
 			cmd.Flags().VisitAll(func(f *pflag.Flag) { known = append(known, "--"+f.Name) })

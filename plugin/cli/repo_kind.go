@@ -101,7 +101,7 @@ func (c *Command) explainMissingRepo(ctx context.Context, err error) error {
 		return c.withOtherRepos(err)
 	}
 	feature := strings.TrimPrefix(c.Cmd.CommandPath(), c.Cmd.Root().CommandPath()+" ")
-	instead := finding.Prose("")
+	var instead finding.Advice
 	if feature == "diff" {
 		feature = "diff without --base"
 		instead = insteadOfDiff(c.Cmd.Flags().Args())

@@ -181,7 +181,7 @@ func (o *runOptions) follow(ctx context.Context, runner *run.Runner, operation *
 	o.LogStep("created operation " + operation.Name + " in namespace " + operation.Namespace)
 	switch code, err := runner.Follow(ctx); {
 	case err != nil && ctx.Err() != nil:
-		o.LogStep(err.Error())
+		o.PrintMessage(finding.MessageOf(err).Map(finding.Visible))
 		return ExitCodeError(exitInterrupted)
 	case code != 0:
 		why := cmp.Or(meta.FindStatusCondition(operation.Status.Conditions, ops.Failed), &metav1.Condition{})

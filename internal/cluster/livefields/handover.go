@@ -15,6 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/managedfields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // maxConflicts limits how often HandOver reads an object again because someone else has just changed it.
@@ -46,7 +47,8 @@ func HandOver(ctx context.Context, client *cluster.Client, namespace string, rem
 	for _, check := range checks {
 		what, err := check.handOver(ctx)
 		if err != nil {
-			failed = errors.Join(failed, errors.New(check.mask(err.Error())))
+			masked := finding.MessageOf(err).Reworded(check.mask(err.Error()))
+			failed = errors.Join(failed, finding.Errorf("%s", masked))
 		} else if what != "" {
 			name := check.application.Name()
 			handed[name] = phrase.Join("; ", handed[name], check.mask(what))

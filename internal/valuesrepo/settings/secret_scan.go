@@ -46,7 +46,8 @@ func (p *planner) scan(data []byte) error {
 			continue
 		}
 		if f.Severity == finding.Error {
-			f.Next = finding.Prose(strings.Replace(f.Next.String(), "accept the place under secrets:", "accept the place, with file: "+layout.AppsFile+", under secrets:", 1))
+			withFile := strings.NewReplacer("accept the place under secrets:", "accept the place, with file: "+layout.AppsFile+", under secrets:")
+			f.Next = f.Next.Map(withFile.Replace)
 		}
 		p.plan.Findings = append(p.plan.Findings, f)
 	}
