@@ -29,12 +29,6 @@ func Pasted(scalar string) string {
 	return ""
 }
 
-// Deceptive reports whether r is one of the characters that Pasted detects.
-func Deceptive(r rune) bool {
-	what, _ := describe(r)
-	return what != ""
-}
-
 // describe names the kind of lookalike character that r is, or returns "" for an ordinary character. blank is true for
 // a space or an invisible character.
 func describe(r rune) (what string, blank bool) {
