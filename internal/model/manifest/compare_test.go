@@ -209,8 +209,11 @@ func TestNoise(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			noiseAfter = slices.DeleteFunc(noiseAfter, func(d manifest.Difference) bool { return d.Change != manifest.Renamed })
-			differences, err := manifest.Compare(before, after, slices.Concat(noise, noiseAfter)...)
+			isOneSided := func(d manifest.Difference) bool {
+				samePlace := func(other manifest.Difference) bool { return other.Object == d.Object && other.Path.Compare(d.Path) == 0 }
+				return !slices.ContainsFunc(noise, samePlace) || !slices.ContainsFunc(noiseAfter, samePlace)
+			}
+			differences, err := manifest.Compare(before, after, slices.DeleteFunc(slices.Concat(noise, noiseAfter), isOneSided)...)
 			if err != nil {
 				t.Fatal(err)
 			}
