@@ -210,7 +210,9 @@ func TestNoise(t *testing.T) {
 				t.Fatal(err)
 			}
 			isOneSided := func(d manifest.Difference) bool {
-				samePlace := func(other manifest.Difference) bool { return other.Object == d.Object && other.Path.Compare(d.Path) == 0 }
+				samePlace := func(other manifest.Difference) bool {
+					return other.Object == d.Object && other.Path.Compare(d.Path) == 0
+				}
 				return !slices.ContainsFunc(noise, samePlace) || !slices.ContainsFunc(noiseAfter, samePlace)
 			}
 			differences, err := manifest.Compare(before, after, slices.DeleteFunc(slices.Concat(noise, noiseAfter), isOneSided)...)
