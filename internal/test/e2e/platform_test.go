@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -213,6 +214,14 @@ func isSuspended(app unstructured.Unstructured) bool {
 	return app.GetAnnotations()[argocd.Suspended] != ""
 }
 
+// awaitsPruning reports whether the status of an Application lists an object as one that git no longer has.
+func awaitsPruning(app *unstructured.Unstructured, kind, name string) bool {
+	return slices.ContainsFunc(kubefields.Nested[[]any](app.Object, "status", "resources"), func(resource any) bool {
+		isObject := kubefields.NestedString(resource, "kind") == kind && kubefields.NestedString(resource, "name") == name
+		return isObject && kubefields.Nested[bool](resource, "requiresPruning")
+	})
+}
+
 // objects returns every object that an Application deploys, and the Applications, by "Kind namespace/name".
 func (p *platform) objects() map[string]*unstructured.Unstructured {
 	p.t.Helper()
@@ -227,6 +236,9 @@ func (p *platform) objects() map[string]*unstructured.Unstructured {
 			mapping, err := mapper.RESTMapping(schema.GroupKind{Group: r.Group, Kind: r.Kind})
 			p.check(err)
 			object, err := p.Dynamic.Resource(mapping.Resource).Namespace(r.Namespace).Get(p.t.Context(), r.Name, metav1.GetOptions{})
+			if apierrors.IsNotFound(err) && awaitsPruning(&item, r.Kind, r.Name) { // A sync has just pruned it.
+				continue
+			}
 			p.check(err)
 			out[r.Kind+" "+r.Namespace+"/"+r.Name] = object
 		}
