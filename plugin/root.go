@@ -94,7 +94,7 @@ func NewCmdRoot(streams cli.Streams, env cli.Env) *cobra.Command {
 		flag.Annotations[cli.Rare] = nil // the help lists the version command
 	}
 	cli.AddGroup(cmd, "Change an app and check the change, in any Argo CD repository", apps.NewCmdGet(streams, env), apps.NewCmdValues(streams, env, connection),
-		apps.NewCmdSet(streams, env, connection), apps.NewCmdWhy(streams, env), apps.NewCmdEdit(streams, env, connection),
+		apps.NewCmdSet(streams, env, connection), apps.NewCmdWhy(streams, env), apps.NewCmdEdit(streams, env, connection), apps.NewCmdPatch(streams, env, connection),
 		apps.NewCmdDiff(streams, env, connection), apps.NewCmdRender(streams, env, connection), apps.NewCmdValidate(streams, env),
 		apps.NewCmdExplain(streams, env))
 	cli.AddGroup(cmd, "Move Akamai App Platform to git, and operate it", platform.NewCmdMigrate(streams, env, connection),

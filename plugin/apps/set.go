@@ -71,18 +71,23 @@ func newCmdSetField(subcommand workload.Subcommand, c cli.Command) *cobra.Comman
 	}
 	f.BoolVar(&o.all, "all", false, "change the workloads of all apps")
 	f.BoolVar(&o.keepGoing, "keep-going", false, "change the others if some cannot be changed")
-	f.StringP("namespace", "n", "", "namespace of the workload")
+	o.addObjectEditFlags(f, "namespace of the workload")
+	return o.Cmd
+}
+
+// addObjectEditFlags adds the flags that set and patch share.
+func (o *valuesOptions) addObjectEditFlags(f cli.Flags, namespaceUsage string) {
+	f.StringP("namespace", "n", "", namespaceUsage)
 	f.BoolVar(&o.apply, "write", false, "commit the edit")
 	o.addEditFlags(f, "like --write, and push the commit")
 	o.addArgoEditFlags(f)
-	return o.Cmd
 }
 
 // addFrom adds --from, and what the help says about it.
 func (o *setOptions) addFrom(f cli.Flags) {
 	f.StringVar(&o.flags.From, "from", "", "copy the tags and digests that `APP` has in git")
 	f.Complete("from", o.completeAppFlag)
-	o.Cmd.Use = "image TARGET... (CONTAINER=IMAGE... | --from APP)"
+	o.Cmd.Use = "image TARGET... (CONTAINER=IMAGE... | IMAGE=TAG... | --from APP[@REV])"
 	o.Cmd.Example += "\n  # Promote what staging has\n  kubectl apl set image --from wiki-staging --app wiki-prod"
 }
 
@@ -113,6 +118,7 @@ func (o *setOptions) run(ctx context.Context, args []string) error {
 		if len(names)+len(o.argo.apps) == 0 {
 			return errors.New("--from needs a target; name the app that gets the images with --app")
 		}
+	case change.Retags() != nil && len(o.argo.apps) > 0:
 	case !o.all && len(names) == 0:
 		return fmt.Errorf("name a workload, a pod or an app, or pass --all; see %s --help", o.Cmd.CommandPath())
 	}
@@ -124,6 +130,9 @@ func (o *setOptions) run(ctx context.Context, args []string) error {
 	if o.flags.From != "" {
 		set = objects.Promote
 		p.alsoReads = []string{o.flags.From}
+	}
+	if change.Retags() != nil {
+		set = objects.Retag
 	}
 	repo, err := o.openToRender(ctx, p, names...)
 	if err != nil {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
@@ -158,10 +159,16 @@ func parseSavedObject(text []byte, shown map[string]any) (map[string]any, error)
 	if saved.MoreDocuments {
 		return nil, errors.New("the text has more than one object; remove the others")
 	}
-	for _, field := range [][]string{{"apiVersion"}, {"kind"}, {"metadata", "name"}, {"metadata", "namespace"}} {
-		if kubefields.NestedString(shown, field...) != kubefields.NestedString(saved.Values, field...) {
-			return nil, errors.New("apiVersion, kind, name and namespace say which object this is; change them back")
-		}
+	if !isSameObject(shown, saved.Values) {
+		return nil, errors.New("apiVersion, kind, name and namespace say which object this is; change them back")
 	}
 	return withQuotes(saved, shown)
+}
+
+// isSameObject reports whether two versions of an object have the same apiVersion, kind, name and namespace.
+func isSameObject(a, b map[string]any) bool {
+	differs := func(field []string) bool {
+		return kubefields.NestedString(a, field...) != kubefields.NestedString(b, field...)
+	}
+	return !slices.ContainsFunc([][]string{{"apiVersion"}, {"kind"}, {"metadata", "name"}, {"metadata", "namespace"}}, differs)
 }

@@ -12,7 +12,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -59,20 +58,14 @@ func Promote(ctx context.Context, repo appedit.Repo, request SetRequest) (*apped
 	return edits, nil
 }
 
-// findOtherTargets is like findTargets, but leaves out the source, which a pattern such as shop-* fits too. The name of an app also
-// stands for its custom resources with images. It returns an error if no target is left.
+// findOtherTargets is like findTargetsWithImages, but leaves out the source, which a pattern such as shop-* fits too. It returns an
+// error if no target is left.
 func findOtherTargets(ctx context.Context, f *finder, request SetRequest, source *imageSource) ([]Target, []appedit.MissedField, error) {
-	found, missed, err := findTargets(ctx, f, request)
+	found, missed, err := findTargetsWithImages(ctx, f, request)
 	if err != nil {
 		return nil, nil, err
 	}
-	for _, t := range f.objects(f.wholeApps, isCustom) {
-		if len(promotion.ImageFields(t.Object)) > 0 {
-			t.isImplied = true
-			found = append(found, t)
-		}
-	}
-	targets := slices.DeleteFunc(distinct(found), source.has)
+	targets := slices.DeleteFunc(slices.Clone(found), source.has)
 	switch {
 	case len(targets) > 0:
 		return targets, missed, nil
@@ -218,7 +211,7 @@ func (p *promoter) completeReport(change *appedit.ObjectChange) {
 
 // containers returns the containers of all the app's workloads.
 func (r *renderedApp) containers() (containers []promotion.Container) {
-	for _, t := range r.objects(func(id manifest.ID) bool { return workload.Is(id) || isCustom(id) }) {
+	for _, t := range r.objects(promotion.MayHaveContainers) {
 		containers = append(containers, promotion.ContainersOf(t.Object)...)
 	}
 	return containers

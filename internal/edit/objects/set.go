@@ -6,11 +6,9 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
@@ -117,18 +115,13 @@ func changeWorkloads(ctx context.Context, repo appedit.Repo, request SetRequest,
 
 // unknownKinds returns the custom resources with pod settings that the names of apps do not stand for.
 func (f *finder) unknownKinds() (names []appedit.ObjectName) {
-	isCandidate := func(id manifest.ID) bool { return isCustom(id) && !f.isImplied(id) }
+	isCandidate := func(id manifest.ID) bool { return workload.IsCustom(id) && !f.isImplied(id) }
 	for _, t := range f.objects(f.wholeApps, isCandidate) {
 		if workload.HasPodSettings(t.Object) {
 			names = append(names, t.objectName())
 		}
 	}
 	return names
-}
-
-// isCustom reports whether a kind can be that of a custom resource.
-func isCustom(id manifest.ID) bool {
-	return strings.Contains(id.Group, ".") && id.Kind != dryrun.DefinitionKind
 }
 
 // findTargets returns the objects that request names. If it names no target, findTargets returns the workloads of all apps,
@@ -141,6 +134,10 @@ func findTargets(ctx context.Context, f *finder, request SetRequest) ([]Target, 
 		return f.allWorkloads(ctx)
 	}
 	targets, err := f.targets(ctx, request.Targets)
+	if err != nil || request.Change.SetsReplicas() {
+		return targets, nil, err
+	}
+	targets, err = withPodTemplates(targets)
 	return targets, nil, err
 }
 
@@ -151,7 +148,7 @@ func wantedBy(change workload.Change, targets []Target) (wanted []wantedObject, 
 	}
 	whyNone := errors.New("there is no workload to change; name a custom resource as KIND/NAME, or check -n")
 	for _, t := range targets {
-		changed, err := t.changedBy(change)
+		changed, err := t.changedBy(t.forOwnContainers(change))
 		switch {
 		case err == nil:
 			wanted = append(wanted, changed)
@@ -164,7 +161,7 @@ func wantedBy(change workload.Change, targets []Target) (wanted []wantedObject, 
 	if wanted == nil {
 		return nil, whyNone
 	}
-	return wanted, nil
+	return wanted, checkContainers(change, wanted)
 }
 
 // changedBy returns the object as a change leaves it. It returns an error if the change does not apply to the object.

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/references"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
@@ -52,8 +53,7 @@ func (t Target) isOnlyReaderOf(ctx context.Context, configMap string) bool {
 // readersOf returns the workloads that refer to a ConfigMap of a name.
 func (r *renderedApp) readersOf(configMap string) []Target {
 	isToIt := func(r references.Reference) bool { return r.Kind == "ConfigMap" && r.Name == configMap }
-	mayHavePods := func(id manifest.ID) bool { return workload.Is(id) || isCustom(id) }
-	return group.Where(r.objects(mayHavePods), func(t Target) bool {
+	return group.Where(r.objects(promotion.MayHaveContainers), func(t Target) bool {
 		return workload.TakesVariablesFrom(t.Object, configMap) || slices.ContainsFunc(references.From(t.Object), isToIt)
 	})
 }

@@ -8,7 +8,38 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// This file keeps set replicas from starting a Deployment that a Rollout only takes its template from.
+// This file is for a Rollout with a workloadRef. The Rollout has the number of pods, and a Deployment has their template.
+
+// withPodTemplates replaces each such Rollout that the user has named by its Deployment.
+func withPodTemplates(targets []Target) ([]Target, error) {
+	for i, t := range targets {
+		name := workload.WorkloadRef(t.Object)
+		if name == "" || t.isImplied {
+			continue
+		}
+		source, isRendered := t.podTemplate()
+		if !isRendered {
+			return nil, fmt.Errorf("%s takes the template of its pods from %s, which %s does not render; name that workload, and its app",
+				t.Name(), t.app.hide(name), t.app.Name)
+		}
+		targets[i] = source
+	}
+	return distinct(targets), nil
+}
+
+// podTemplate returns the workload from which a Rollout takes its template, and reports whether the same app renders one.
+func (t Target) podTemplate() (Target, bool) {
+	if workload.WorkloadRef(t.Object) == "" {
+		return Target{}, false
+	}
+	for _, source := range t.app.objects(workload.Is) {
+		if source.namespace() == t.namespace() && workload.RunsPodsOf(t.Object, source.Object.ID) {
+			source.parts = []string{""}
+			return source, true
+		}
+	}
+	return Target{}, false
+}
 
 // whyNotScaled says why the target must not get the replicas of a wanted object, or returns "". It may always be scaled to zero.
 func (t Target) whyNotScaled(wanted map[string]any) finding.Advice {

@@ -285,7 +285,7 @@ func (f *finder) allWorkloads(ctx context.Context) (targets []Target, missed []a
 // workloadsOf returns the workloads of some rendered apps, as targets that the user has not named one by one.
 func (f *finder) workloadsOf(apps []appedit.Ref) []Target {
 	f.wholeApps = apps
-	targets := f.objects(apps, func(id manifest.ID) bool { return f.isImplied(id) || isCustom(id) })
+	targets := f.objects(apps, func(id manifest.ID) bool { return f.isImplied(id) || workload.IsCustom(id) })
 	targets = group.Where(targets, func(t Target) bool { return f.isImplied(t.Object.ID) || workload.CanEdit(t.Object) })
 	for i := range targets {
 		targets[i].isImplied = true

@@ -20,6 +20,11 @@ func (t Target) whyAsTyped(ctx context.Context, typed treediff.Path) (*FieldOrig
 	if hasField || t.isSecret() {
 		return t.why(ctx, typed)
 	}
+	if source, isRendered := t.podTemplate(); isRendered && keyAt(typed, len(typed)-1) != "replicas" {
+		if result, err := source.whyAsTyped(ctx, typed); err == nil && result.Value != nil {
+			return result, nil
+		}
+	}
 	// The paths that are found get printed, so they must not have the name of a key or an item that is a secret.
 	masked, err := t.app.masked(ctx, t.Object)
 	if err != nil {

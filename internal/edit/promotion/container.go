@@ -21,6 +21,12 @@ type Container struct {
 	RunsOnce bool
 }
 
+// Key returns a text that only this container of its app has, whatever its image.
+func (c Container) Key() string { return c.Workload.String() + " " + c.Name }
+
+// MayHaveContainers reports whether objects of a kind are workloads, or can be custom resources.
+func MayHaveContainers(id manifest.ID) bool { return workload.Is(id) || workload.IsCustom(id) }
+
 // ContainersOf returns the containers of an object that have an image.
 func ContainersOf(o manifest.Object) (containers []Container) {
 	isJob := strings.HasSuffix(o.ID.Kind, "Job") || strings.Contains(o.ID.Kind, "Workflow")

@@ -202,3 +202,8 @@ func hasPodField(value any) bool {
 	}
 	return slices.ContainsFunc(items, hasPodField)
 }
+
+// IsCustom reports whether a kind can be that of a custom resource.
+func IsCustom(id manifest.ID) bool {
+	return strings.Contains(id.Group, ".") && id.Kind != "CustomResourceDefinition"
+}

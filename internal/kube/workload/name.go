@@ -122,10 +122,23 @@ func (n Name) Match(o manifest.Object) int {
 	switch {
 	case isOfKind && n.Name == id.Name:
 		return len(id.Name) + 1
+	case isOfKind && n.Name == WithoutHash(id):
+		return len(n.Name)
 	case n.isMadeBy(o):
 		return len(id.Name)
 	}
 	return len(n.Part(o))
+}
+
+// contentHash matches what Kustomize appends to the name of a generated object.
+var contentHash = regexp.MustCompile(`-[245-9bcdfghkmt]{10}$`)
+
+// WithoutHash returns the name of an object without the hash that Kustomize gives a generated ConfigMap or Secret.
+func WithoutHash(id manifest.ID) string {
+	if id.Group != "" || (id.Kind != "ConfigMap" && id.Kind != "Secret") {
+		return id.Name
+	}
+	return contentHash.ReplaceAllString(id.Name, "")
 }
 
 // isMadeBy reports whether the controller or the operator of an object can have made something of the name.

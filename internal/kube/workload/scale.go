@@ -136,9 +136,17 @@ func replicaCount(value any) *int {
 // IsRollout reports whether objects of a kind are Rollouts of Argo Rollouts.
 func IsRollout(id manifest.ID) bool { return id.Kind == "Rollout" && id.Group == "argoproj.io" }
 
+// WorkloadRef returns the KIND/NAME from which a Rollout takes the template of its pods, or "" for any other object.
+func WorkloadRef(o manifest.Object) string {
+	source := kubefields.NestedMap(o.Tree, "spec", "workloadRef")
+	if !IsRollout(o.ID) || source == nil {
+		return ""
+	}
+	return NameOf(manifest.ID{Kind: kubefields.NestedString(source, "kind"), Name: kubefields.NestedString(source, "name")})
+}
+
 // RunsPodsOf reports whether a Rollout takes the template of its pods from a workload of its namespace. The Rollout then has the
 // number of pods, and each replica of that workload is a pod outside the Rollout.
 func RunsPodsOf(rollout manifest.Object, id manifest.ID) bool {
-	source := kubefields.NestedMap(rollout.Tree, "spec", "workloadRef")
-	return source["kind"] == id.Kind && source["name"] == id.Name
+	return WorkloadRef(rollout) == NameOf(id)
 }

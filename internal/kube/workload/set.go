@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/distribution/reference"
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
@@ -50,6 +49,8 @@ type edit struct {
 	variable string
 	// mirror is set in place of apply by set registry, which changes no fixed field.
 	mirror *mirror
+	// retag is set in place of apply by set image IMAGE=TAG, which names no container.
+	retag *Retag
 }
 
 // Subcommands returns the subcommands of set.
@@ -64,7 +65,7 @@ func Subcommands() []Subcommand {
 		Example: "deployment/wiki LOG_LEVEL=debug", Flags: []string{"container", "env", "from-secret"},
 		field: env, isArgument: isEntry, parse: parseVariables,
 	}, {
-		Name: "image", Arguments: "CONTAINER=IMAGE...", Short: "Set the image of a container: CONTAINER=IMAGE",
+		Name: "image", Arguments: "CONTAINER=IMAGE...", Short: "Set CONTAINER=IMAGE, or IMAGE=TAG wherever the image runs",
 		Example: "deployment/wiki wiki=registry.example.com/wiki:2.1", Flags: []string{"from"},
 		field: image, isArgument: isEntry, parse: parseImages,
 	}, {
@@ -253,24 +254,6 @@ func cutEntry(text string) (key, value string, hasValue bool) {
 		key = strings.TrimSuffix(key, "-")
 	}
 	return key, value, hasValue
-}
-
-func parseImages(arguments []string, _ Flags) (edits []edit, err error) {
-	for _, text := range arguments {
-		container, image, _ := strings.Cut(text, "=")
-		if container == "" || image == "" || strings.ContainsAny(image, " \t\n") {
-			return nil, errors.New("expected CONTAINER=IMAGE, as in wiki=registry.example.com/wiki:2.1")
-		}
-		if _, err := reference.ParseNormalizedNamed(image); err != nil { // The text is not quoted, because a URL can hold a password.
-			return nil, errors.New("the image's name is invalid; write [HOST/]NAME[:TAG][@DIGEST], with a name in lower case, and only letters, digits, _, . and - in the tag")
-		}
-		edits = append(edits, edit{container: container, apply: func(p place) {
-			if p.get() != WithDockerHub(image) {
-				p.put(image)
-			}
-		}})
-	}
-	return edits, nil
 }
 
 func parseReplicas(arguments []string, _ Flags) ([]edit, error) {

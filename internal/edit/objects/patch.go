@@ -1,0 +1,94 @@
+package objects
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/objectpatch"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// PatchRequest is the input of Patch. Its EditRequest has no edits.
+type PatchRequest struct {
+	appedit.EditRequest
+	// Object is a KIND/NAME, or the name of a pod. Namespace can be "".
+	Object, Namespace string
+	Patch             objectpatch.Patch
+	// KeepGoing changes the object in the other apps if some cannot change it.
+	KeepGoing bool
+}
+
+// Patch is like Set for any field. It applies a patch to the rendered object of each app that the user means, and finds the edits
+// that make the app render the result.
+func Patch(ctx context.Context, repo appedit.Repo, request PatchRequest) (*appedit.Edits, error) {
+	targets, err := findObjectsToEdit(ctx, repo, request.Namespace, request.Object)
+	if err != nil {
+		return nil, err
+	}
+	var wanted []wantedObject
+	for _, t := range targets {
+		patched, err := t.patchedBy(ctx, request.Patch)
+		if err != nil {
+			return nil, finding.Errorf("%s of %s: %w", t.Name(), t.app.Name, err)
+		}
+		wanted = append(wanted, patched)
+	}
+	return changeObjects(ctx, repo, wanted, changeRequest{EditRequest: request.EditRequest, keepGoing: request.KeepGoing})
+}
+
+// patchedBy returns the object as a patch leaves it.
+func (t Target) patchedBy(ctx context.Context, patch objectpatch.Patch) (wantedObject, error) {
+	if t.isSecret() {
+		return wantedObject{Target: t, refusal: ofSecret()}, nil
+	}
+	if t.isIndirect {
+		return wantedObject{}, errors.New("it only makes the object that you named, whose fields have other paths; name it instead, with a patch of its own fields")
+	}
+	after, err := patch.Apply(t.Object.Tree)
+	if err != nil {
+		return wantedObject{}, err
+	}
+	if !isSameObject(t.Object.Tree, after) {
+		return wantedObject{}, errors.New("apiVersion, kind, name and namespace say which object this is; leave them out of the patch")
+	}
+	wanted := wantedObject{Target: t, want: t.wantAs(after)}
+	if changed := len(wanted.want.Fields()); changed > keysearch.MaxFields {
+		return wantedObject{}, fmt.Errorf("the patch changes %d fields; change at most %d at once", changed, keysearch.MaxFields)
+	}
+	if patch.Contains(urlmask.Mask) || patch.CopiesValues() {
+		if err := t.checkMasks(ctx, patch); err != nil {
+			return wantedObject{}, err
+		}
+	}
+	if !values.Equal(kubefields.NestedMap(after, "spec")["replicas"], kubefields.NestedMap(t.Object.Tree, "spec")["replicas"]) {
+		wanted.refusal = t.whyNotScaled(after)
+	}
+	return wanted, nil
+}
+
+// checkMasks returns an error if a patch would write a mask that was copied from our output, or would copy a masked value to
+// another field.
+func (t Target) checkMasks(ctx context.Context, patch objectpatch.Patch) error {
+	shown, err := t.app.shown(ctx, t.Object)
+	if err != nil {
+		return err
+	}
+	patched, err := patch.Apply(shown)
+	if err != nil {
+		return errors.New("the patch depends on a value that is a secret, or is random; refer to a Secret instead")
+	}
+	for _, change := range treediff.Changes(shown, patched) {
+		if keysearch.HasMask(change.After) {
+			return fmt.Errorf("%s would get the mask %s, or a value that it stands for; refer to a Secret instead", itempath.String(change.Path), urlmask.Mask)
+		}
+	}
+	return nil
+}
