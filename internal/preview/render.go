@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
@@ -23,6 +24,10 @@ type Apps struct {
 	Workers *runner.Tools
 	// ArgoCD is the version that the apps were loaded for, or "". Pass it to Request.WithArgoCD, since git may have shown it.
 	ArgoCD string
+
+	// repo and request are what the apps were found with. They are set only by FindApps.
+	repo    *source.Repo
+	request Request
 }
 
 // FindApps finds the apps of the work tree as Run does. The caller must call Close.
@@ -31,20 +36,7 @@ func FindApps(ctx context.Context, repo *source.Repo, request Request) (*Apps, e
 		return nil, err
 	}
 	request.Parsed = cmp.Or(request.Parsed, &graph.ParsedFiles{})
-	request.argoCD = request.Cluster.ArgoVersion()
-	found := &Apps{Workers: runner.New(request.Worker)}
-	empty := graph.New(repo, changeset.New(repo), request.loader(repo, found.Workers), request.options())
-	apps, base, work := request.findForests(ctx, empty, func(*graph.Pair) bool { return false })
-	if version := request.deployedArgoCD(base); version != "" {
-		found.Close()
-		return FindApps(ctx, repo, request.WithArgoCD(version))
-	}
-	found.ArgoCD = request.Cluster.ArgoCD
-	found.Map = assume.NewMap(ctx, apps, base, work)
-	found.Pairs = found.Map.Deployed()
-	if request.LongNames {
-		found.Map.UseLongNames(found.Pairs)
-	}
+	found := findApps(ctx, repo, request, runner.New(request.Worker))
 	err := ctx.Err()
 	if err == nil && len(found.Pairs) == 0 && len(found.Map.Others()) == 0 {
 		err = errNoApps(repo)
@@ -56,6 +48,22 @@ func FindApps(ctx context.Context, repo *source.Repo, request Request) (*Apps, e
 	return found, nil
 }
 
+// findApps is the part of FindApps that an earlier commit needs too.
+func findApps(ctx context.Context, repo *source.Repo, request Request, workers *runner.Tools) *Apps {
+	request.argoCD = request.Cluster.ArgoVersion()
+	empty := graph.New(repo, changeset.New(repo), request.loader(repo, workers), request.options())
+	apps, base, work := request.findForests(ctx, empty, func(*graph.Pair) bool { return false })
+	if version := request.deployedArgoCD(base); version != "" {
+		return findApps(ctx, repo, request.WithArgoCD(version), workers)
+	}
+	found := &Apps{Workers: workers, ArgoCD: request.Cluster.ArgoCD, Map: assume.NewMap(ctx, apps, base, work), repo: repo, request: request}
+	found.Pairs = found.Map.Deployed()
+	if request.LongNames {
+		found.Map.UseLongNames(found.Pairs)
+	}
+	return found
+}
+
 // Close ends the processes that run Kustomize and Jsonnet.
 func (a *Apps) Close() { a.Workers.Close() }
 
@@ -63,25 +71,19 @@ func errNoApps(repo *source.Repo) error {
 	return fmt.Errorf("%s has no Argo CD Application or ApplicationSet; pass the clone that has them with --repo", repo.Root)
 }
 
-// Render renders the apps of the work tree, and sorts them by name. It assumes no APIs. What cannot be rendered is part of
-// the result, not an error.
-func Render(ctx context.Context, repo *source.Repo, request Request, options output.Options) ([]output.App, error) {
-	request.FetchFor = request.Apps
-	found, err := FindApps(ctx, repo, request)
-	if err != nil {
+// Render renders the named apps, or all, and sorts them by name. It assumes no APIs. What cannot be rendered is part of the result,
+// not an error.
+func (a *Apps) Render(ctx context.Context, names []string, options output.Options) ([]output.App, error) {
+	a.Pairs = group.Once(slices.Concat(a.Pairs, a.Map.Load(namedOthers(a.Map, a.Pairs, names))))
+	if len(a.Pairs) == 0 && len(names) == 0 {
+		return nil, errNoApps(a.repo)
+	}
+	if err := graph.Select(a.Pairs, names); err != nil {
 		return nil, err
 	}
-	defer found.Close()
-	found.Pairs = slices.Concat(found.Pairs, found.Map.Load(namedOthers(found.Map, found.Pairs, request.Apps)))
-	if len(found.Pairs) == 0 && len(request.Apps) == 0 {
-		return nil, errNoApps(repo)
-	}
-	if err := graph.Select(found.Pairs, request.Apps); err != nil {
-		return nil, err
-	}
-	options.Detector = request.Detector
-	options.Progress = request.Progress
-	rendered, err := output.Apps(ctx, found.Pairs, options)
+	options.Detector = a.request.Detector
+	options.Progress = a.request.Progress
+	rendered, err := output.Apps(ctx, a.Pairs, options)
 	slices.SortStableFunc(rendered, func(a, b output.App) int { return strings.Compare(a.Name, b.Name) })
 	return rendered, err
 }

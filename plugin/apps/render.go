@@ -105,11 +105,16 @@ func (o *diffOptions) export(ctx context.Context, names []string, options output
 		return nil, err
 	}
 	defer p.repo.Close()
-	p.request.Apps, err = o.appsOfObjects(ctx, names)
+	p.request.FetchFor, err = o.appsOfObjects(ctx, names)
 	if err != nil {
 		return nil, err
 	}
-	return preview.Render(ctx, p.repo, p.request, options)
+	found, err := preview.FindApps(ctx, p.repo, p.request)
+	if err != nil {
+		return nil, err
+	}
+	defer found.Close()
+	return found.Render(ctx, p.request.FetchFor, options)
 }
 
 func (o *renderOptions) warnOfStandIns(apps []output.App) {

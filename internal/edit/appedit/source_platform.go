@@ -62,11 +62,17 @@ func (s platformSource) Export(ctx context.Context, r Repo, a App, ids []manifes
 		return nil, err
 	}
 	defer sides.Close()
+	names := []string{a.applicationName()}
 	request := preview.Request{
-		Apps: []string{a.applicationName()}, Cluster: a.Cluster, Helm: a.Config.Helm, Detector: a.Detector, Worker: r.Deps.Worker,
+		FetchFor: names, Cluster: a.Cluster, Helm: a.Config.Helm, Detector: a.Detector, Worker: r.Deps.Worker,
 		MayDeclare: func(*argocd.Application) bool { return false },
 	}
-	return preview.Render(ctx, sides, request, output.Options{Form: output.MaskedObjects, Objects: ids})
+	found, err := preview.FindApps(ctx, sides, request)
+	if err != nil {
+		return nil, err
+	}
+	defer found.Close()
+	return found.Render(ctx, names, output.Options{Form: output.MaskedObjects, Objects: ids})
 }
 
 // Past implements Source. The history masks its secrets by itself.

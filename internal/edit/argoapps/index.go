@@ -46,8 +46,6 @@ type Index struct {
 	owned map[*graph.Pair][]*App
 	// byPair holds the sources of each Application, also of one that is only assumed to exist.
 	byPair *concurrent.Cache[*graph.Pair, []*App]
-	// branch caches the result of checkedOut.
-	branch *string
 }
 
 // App is one source of an Application. An Application or a set that yields no source is an App too, which fails to load.
@@ -239,6 +237,11 @@ func (a *App) failure() error {
 		return cmp.Or(a.Pair.After.OtherURL(), a.Input.Err)
 	}
 	return a.Input.Err
+}
+
+// OtherBranch is graph.Pair.OtherBranch for the app's Application.
+func (a *App) OtherBranch(ctx context.Context, file string) *graph.OtherBranch {
+	return a.Pair.OtherBranch(ctx, a.index.found.Pairs, file)
 }
 
 // IsAddOn reports whether the app is an add-on of App Platform.

@@ -79,8 +79,8 @@ func (s *imageSource) checkBranch(ctx context.Context, target *renderedApp) erro
 	if target.Argo == nil {
 		return nil
 	}
-	for _, r := range s.apps {
-		if branch := r.Argo.BranchApartFrom(ctx, target.Argo); branch != "" {
+	for _, r := range group.Where(s.apps, func(r *renderedApp) bool { return r.Argo != nil }) {
+		if branch := r.Argo.Pair.BranchApartFrom(ctx, target.Argo.Pair); branch != "" {
 			return fmt.Errorf("%s follows the branch %s, so the work tree does not show its images; look them up there, and %s", s.name, branch, typeImage)
 		}
 	}

@@ -36,11 +36,7 @@ func (g *Graph) findClusters() clusters {
 	found := clusters{}
 	byDigest := map[string][]argocd.Cluster{}
 	for _, s := range []*Side{g.Work, g.Base} {
-		for _, name := range s.Tree.Paths() {
-			isPlainManifest := changeset.IsData(name) && !changeset.IsInToolFolder(name) && changeset.TemplatesOf(s.Tree, name) == ""
-			if !isPlainManifest || g.Ignores(name) {
-				continue
-			}
+		for _, name := range group.Where(s.Tree.Paths(), s.isPlainManifest) {
 			digest := s.Tree.Digest(name)
 			if _, known := byDigest[digest]; !known {
 				byDigest[digest] = argocd.ReadClusters(yamltext.AsUTF8(s.Tree.Peek(name)))
@@ -49,6 +45,19 @@ func (g *Graph) findClusters() clusters {
 		}
 	}
 	return found
+}
+
+// isPlainManifest reports whether a file can have objects that need no tool.
+func (s *Side) isPlainManifest(name string) bool {
+	isData := changeset.IsData(name) && !changeset.IsInToolFolder(name)
+	return isData && changeset.TemplatesOf(s.Tree, name) == "" && !s.Graph.Ignores(name)
+}
+
+// filesWithClusters returns the files of the side that have a cluster Secret.
+func (s *Side) filesWithClusters() []string {
+	return group.Where(s.Tree.Paths(), func(name string) bool {
+		return s.isPlainManifest(name) && len(argocd.ReadClusters(yamltext.AsUTF8(s.Tree.Peek(name)))) > 0
+	})
 }
 
 // clustersOf returns the clusters that the Argo CD of an app or set knows. A Secret of -f replaces its namesake in the repo,

@@ -58,17 +58,23 @@ func (n *Node) WithLines() *Node {
 // it has no children. The texts must not add or remove a manifest.
 func (n *Node) WithFiles(ctx context.Context, files map[string][]byte) *Node {
 	side := &Side{Side: n.Side.With(files), Graph: n.Side.Graph}
-	edited := &Node{Declaration: n.Declaration, Side: side, namespace: n.namespace, depth: n.depth}
+	declaration := n.Declaration
 	declared := side.ParseFile(n.File).Declared
 	if _, number := n.Written(); 0 <= number && number < len(declared) {
-		edited.Declaration = n.withSourcesOf(declared[number])
+		declaration = n.withSourcesOf(declared[number])
 	}
-	edited.LeaveEmpty()
-	edited.Broken = edited.Err
-	if edited.App != nil {
-		edited.loadSources(ctx)
+	return n.loadedOn(ctx, side, declaration)
+}
+
+// loadedOn returns a node in the place of this one, with another manifest and the files of another side. It has no children.
+func (n *Node) loadedOn(ctx context.Context, side *Side, declaration *Declaration) *Node {
+	other := &Node{Declaration: declaration, Side: side, namespace: n.namespace, depth: n.depth}
+	other.LeaveEmpty()
+	other.Broken = other.Err
+	if other.App != nil {
+		other.loadSources(ctx)
 	}
-	return edited
+	return other
 }
 
 // WrittenLine returns the line of the node's file on which a field has the value that it has in the node. That can be a line

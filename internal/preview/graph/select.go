@@ -32,7 +32,7 @@ func Select(pairs []*Pair, apps []string) error {
 	for _, name := range apps {
 		named := Named(pairs, name)
 		if len(named) == 0 {
-			return finding.Errorf("no Application is named %q%s", name, hint(name, pairs))
+			return ErrNoneNamed(name, pairs)
 		}
 		for _, p := range named {
 			isNamed[p] = true
@@ -89,6 +89,11 @@ func SelectAsNew(pairs []*Pair, isNew func(*Pair) bool) {
 		}
 		p.Recreated = false
 	}
+}
+
+// ErrNoneNamed returns the error for a name that fits none of the pairs.
+func ErrNoneNamed(name string, pairs []*Pair) error {
+	return finding.Errorf("no Application is named %q%s", name, hint(name, pairs))
 }
 
 // hint returns the end of the message about an unknown name.

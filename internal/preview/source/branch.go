@@ -96,7 +96,9 @@ func (r *Repo) IsTarget(branch string) bool {
 }
 
 // CheckedOut returns the name of the work tree's branch, or "" if HEAD is detached.
-func (r *Repo) CheckedOut(ctx context.Context) string { return r.own.branchOf(ctx, Head) }
+func (r *Repo) CheckedOut(ctx context.Context) string {
+	return r.checkedOut.Get(struct{}{}, func() string { return r.own.branchOf(ctx, Head) })
+}
 
 // DefaultBranch returns the branch that HEAD means to Argo CD. If the clone does not record that, it guesses, or returns "".
 func (r *Repo) DefaultBranch() string {

@@ -175,19 +175,23 @@ func (c *clone) at(ctx context.Context, revision string) (*Tree, error) {
 	return nil, ctx.Err()
 }
 
+// tree is like listTree, but lists each commit once.
 func (c *clone) tree(ctx context.Context, commit string) (*Tree, error) {
-	return c.trees.Try(commit, func() (*Tree, error) {
-		records, err := c.git.Records(ctx, nil, "ls-tree", "-r", "-z", "--full-tree", commit)
-		if err != nil {
-			return nil, fmt.Errorf("the files of commit %.12s are %w: %w", commit, ErrUnavailable, err)
-		}
-		files := make(map[string]entry, len(records))
-		for _, record := range records { // MODE TYPE ID\tPATH
-			head, name, _ := strings.Cut(record, "\t")
-			files[name] = entry{kindOf(head), head[strings.LastIndexByte(head, ' ')+1:]}
-		}
-		return newTree(files, c.read), nil
-	})
+	return c.trees.Try(commit, func() (*Tree, error) { return c.listTree(ctx, commit) })
+}
+
+// listTree returns the files of a commit.
+func (c *clone) listTree(ctx context.Context, commit string) (*Tree, error) {
+	records, err := c.git.Records(ctx, nil, "ls-tree", "-r", "-z", "--full-tree", commit)
+	if err != nil {
+		return nil, fmt.Errorf("the files of commit %.12s are %w: %w", commit, ErrUnavailable, err)
+	}
+	files := make(map[string]entry, len(records))
+	for _, record := range records { // MODE TYPE ID\tPATH
+		head, name, _ := strings.Cut(record, "\t")
+		files[name] = entry{kindOf(head), head[strings.LastIndexByte(head, ' ')+1:]}
+	}
+	return newTree(files, c.read), nil
 }
 
 // kindOf returns the kind of a record that starts with git's mode.

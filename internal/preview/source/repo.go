@@ -57,15 +57,23 @@ type Repo struct {
 	// Behind is nil unless Commit has commits that the work tree lacks.
 	Behind *Behind
 
-	options     Options
+	options    Options
+	target     *target
+	baseCharts sync.Once // trusts the dependencies of the charts in Base
+	// isPast is true for the result of At.
+	isPast bool
+	*clones
+}
+
+// clones holds the processes, the files and the charts that a Repo shares with those of earlier commits.
+type clones struct {
 	temp        string
 	own, charts *clone            // charts is nil unless --charts is a clone
 	mapped      map[string]*clone // by repoID
 	store       *chart.Store
-	target      *target
 
-	trusted    sync.Map  // by audience
-	baseCharts sync.Once // trusts the dependencies of the charts in Base
+	trusted    sync.Map // by audience
+	checkedOut concurrent.Cache[struct{}, string]
 	folders    concurrent.Cache[string, *Tree]
 	loaded     concurrent.Cache[string, *chart.Chart]
 	downloads  concurrent.Cache[string, []byte]
@@ -79,7 +87,7 @@ func openWith(ctx context.Context, o Options, open func(*Repo, context.Context) 
 	if err != nil {
 		return nil, err
 	}
-	r := &Repo{options: o, mapped: map[string]*clone{}}
+	r := &Repo{options: o, clones: &clones{mapped: map[string]*clone{}}}
 	r.temp, _ = filepath.Abs(temp) // git runs in another folder
 	if err := open(r, ctx); err != nil {
 		r.Close()

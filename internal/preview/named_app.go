@@ -1,0 +1,152 @@
+package preview
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/output"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// This file finds one app by its name, in the work tree or in a commit.
+
+// NamedApp is the Application that a user means.
+type NamedApp struct {
+	*graph.Pair
+	// Among holds the other apps of the same files.
+	Among *Apps
+	// Commit is "" for an app of the work tree.
+	Commit string
+}
+
+// Title returns the app's name, with the start of its commit if it has one, as in shop@1a2b3c4d5e.
+func (a NamedApp) Title() string { return phrase.Join("@", a.Name(), fmt.Sprintf("%.10s", a.Commit)) }
+
+// Has reports whether a name or a pattern fits an app or a set.
+func (a *Apps) Has(name string) bool { return len(a.named(name)) > 0 }
+
+// named returns the apps and sets that a name or a pattern fits. It adds those that are not known to a.Pairs.
+func (a *Apps) named(name string) []*graph.Pair {
+	a.Pairs = group.Once(slices.Concat(a.Pairs, a.Map.Load(namedOthers(a.Map, a.Pairs, []string{name}))))
+	return graph.Named(a.Pairs, name)
+}
+
+// One returns the only Application that a name means. The request must have had LongNames.
+func (a *Apps) One(name string) (NamedApp, error) {
+	named := a.named(name)
+	if len(named) == 0 {
+		return NamedApp{}, graph.ErrNoneNamed(name, a.Pairs)
+	}
+	apps := group.Where(named, func(p *graph.Pair) bool { return !p.IsSet() })
+	if exact := group.Where(apps, func(p *graph.Pair) bool { return p.Name() == name }); len(exact) == 1 {
+		apps = exact
+	}
+	var names []string
+	for _, p := range apps {
+		names = append(names, p.Name())
+	}
+	const few = 8
+	switch len(apps) {
+	case 0:
+		return NamedApp{}, finding.Errorf("the ApplicationSet %s has no known app; see why with %s", name, finding.Command("kubectl apl get", name))
+	case 1:
+		return NamedApp{Pair: apps[0], Among: a}, nil
+	}
+	return NamedApp{}, fmt.Errorf("%q fits %d apps; name one of %s", name, len(apps), phrase.List(names, few))
+}
+
+// OneAtRevision is like One, but also takes APP@REV. A name that has an @ itself is tried whole first.
+func (a *Apps) OneAtRevision(ctx context.Context, text string) (NamedApp, error) {
+	if a.Has(text) || !strings.Contains(text, "@") {
+		return a.One(text)
+	}
+	name, commit := a.repo.CutRevision(ctx, text)
+	if commit == "" {
+		return NamedApp{}, a.errOfRevision(text)
+	}
+	if !a.Has(name) { // The app may have been renamed or removed since.
+		past, err := a.at(ctx, commit)
+		if err != nil {
+			return NamedApp{}, err
+		}
+		app, err := past.One(name)
+		app.Commit = commit
+		return app, err
+	}
+	today, err := a.One(name)
+	if err != nil {
+		return NamedApp{}, err
+	}
+	app, exists, err := today.At(ctx, commit)
+	if err == nil && !exists {
+		err = finding.Errorf("the commit %.10s has no app %s; list its commits with %s", commit, name, finding.Command("kubectl apl history", name))
+	}
+	return app, err
+}
+
+// errOfRevision returns the error for a text with an @ that is neither an app nor APP@REV.
+func (a *Apps) errOfRevision(text string) error {
+	for at := strings.LastIndex(text, "@"); at > 0; at = strings.LastIndex(text[:at], "@") {
+		if a.Has(text[:at]) {
+			return finding.Errorf("no app is named %q, and %q is not a commit of this clone; check the name, or run %s",
+				text, text[at+1:], finding.Command("git fetch"))
+		}
+	}
+	return graph.ErrNoneNamed(text, a.Pairs)
+}
+
+// at finds the apps of a commit. They share the processes of a, so they are not closed themselves.
+func (a *Apps) at(ctx context.Context, commit string) (*Apps, error) {
+	repo, err := a.repo.At(ctx, commit)
+	if err != nil {
+		return nil, err
+	}
+	return findApps(ctx, repo, a.request, a.Workers), ctx.Err()
+}
+
+// At returns the same Application in a commit, and reports whether that has it. Its files can have other names there. Among
+// several Applications of one name, it is the one with the same destination.
+func (a NamedApp) At(ctx context.Context, commit string) (_ NamedApp, exists bool, _ error) {
+	past, err := a.Among.at(ctx, commit)
+	if err != nil {
+		return NamedApp{}, false, err
+	}
+	name := a.After.Name
+	if a.IsOnDemand() {
+		name = a.Name()
+	}
+	same := group.Where(past.named(name), func(p *graph.Pair) bool { return !p.IsSet() && p.After.Name == a.After.Name })
+	if hasNamesakes := a.Name() != name; hasNamesakes || len(same) > 1 {
+		same = group.Where(same, func(p *graph.Pair) bool { return values.Equal(p.After.Destination(), a.After.Destination()) })
+	}
+	if len(same) > 1 {
+		same = group.Where(same, func(p *graph.Pair) bool { return p.Name() == a.Name() })
+	}
+	if len(same) != 1 {
+		return NamedApp{}, false, nil
+	}
+	return NamedApp{Pair: same[0], Among: past, Commit: commit}, true, nil
+}
+
+// OtherBranch is graph.Pair.OtherBranch for all files of the app.
+func (a NamedApp) OtherBranch(ctx context.Context) *graph.OtherBranch {
+	return a.Pair.OtherBranch(ctx, a.Among.Pairs, "")
+}
+
+// Export returns some of the apps as kubectl apl render prints them, in the same order.
+func (a *Apps) Export(ctx context.Context, options output.Options, pairs ...*graph.Pair) ([]output.App, error) {
+	for _, p := range a.Pairs {
+		p.Interest = graph.Unselected
+	}
+	for _, p := range pairs {
+		p.Interest = graph.Selected
+	}
+	options.Detector = a.request.Detector
+	return output.Apps(ctx, group.Once(slices.Concat(pairs, a.Pairs)), options)
+}
