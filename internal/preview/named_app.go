@@ -23,6 +23,8 @@ type NamedApp struct {
 	Among *Apps
 	// Commit is "" for an app of the work tree.
 	Commit string
+	// NameToday is the name that the app has in the work tree, or "" if that lacks it.
+	NameToday string
 }
 
 // Title returns the app's name, with the start of its commit if it has one, as in shop@1a2b3c4d5e.
@@ -37,8 +39,9 @@ func (a *Apps) named(name string) []*graph.Pair {
 	return graph.Named(a.Pairs, name)
 }
 
-// One returns the only Application that a name means. The request must have had LongNames.
+// One returns the only Application that a name means. From then on, the apps have the names of Request.LongNames.
 func (a *Apps) One(name string) (NamedApp, error) {
+	a.useLongNames()
 	named := a.named(name)
 	if len(named) == 0 {
 		return NamedApp{}, graph.ErrNoneNamed(name, a.Pairs)
@@ -56,13 +59,21 @@ func (a *Apps) One(name string) (NamedApp, error) {
 	case 0:
 		return NamedApp{}, finding.Errorf("the ApplicationSet %s has no known app; see why with %s", name, finding.Command("kubectl apl get", name))
 	case 1:
-		return NamedApp{Pair: apps[0], Among: a}, nil
+		return NamedApp{Pair: apps[0], Among: a, NameToday: apps[0].Name()}, nil
 	}
 	return NamedApp{}, fmt.Errorf("%q fits %d apps; name one of %s", name, len(apps), phrase.List(names, few))
 }
 
+func (a *Apps) useLongNames() {
+	if !a.request.LongNames {
+		a.request.LongNames = true
+		a.Map.UseLongNames(a.Pairs)
+	}
+}
+
 // OneAtRevision is like One, but also takes APP@REV. A name that has an @ itself is tried whole first.
 func (a *Apps) OneAtRevision(ctx context.Context, text string) (NamedApp, error) {
+	a.useLongNames()
 	if a.Has(text) || !strings.Contains(text, "@") {
 		return a.One(text)
 	}
@@ -76,8 +87,7 @@ func (a *Apps) OneAtRevision(ctx context.Context, text string) (NamedApp, error)
 			return NamedApp{}, err
 		}
 		app, err := past.One(name)
-		app.Commit = commit
-		return app, err
+		return NamedApp{Pair: app.Pair, Among: past, Commit: commit}, err
 	}
 	today, err := a.One(name)
 	if err != nil {
@@ -131,7 +141,7 @@ func (a NamedApp) At(ctx context.Context, commit string) (_ NamedApp, exists boo
 	if len(same) != 1 {
 		return NamedApp{}, false, nil
 	}
-	return NamedApp{Pair: same[0], Among: past, Commit: commit}, true, nil
+	return NamedApp{Pair: same[0], Among: past, Commit: commit, NameToday: a.NameToday}, true, nil
 }
 
 // OtherBranch is graph.Pair.OtherBranch for all files of the app.
@@ -139,14 +149,20 @@ func (a NamedApp) OtherBranch(ctx context.Context) *graph.OtherBranch {
 	return a.Pair.OtherBranch(ctx, a.Among.Pairs, "")
 }
 
-// Export returns some of the apps as kubectl apl render prints them, in the same order.
-func (a *Apps) Export(ctx context.Context, options output.Options, pairs ...*graph.Pair) ([]output.App, error) {
-	for _, p := range a.Pairs {
+// Export returns some apps as kubectl apl render prints them, in the same order. They can be of different commits, and all other
+// apps of those commits count in the search for secrets.
+func Export(ctx context.Context, form output.Form, apps ...NamedApp) ([]output.App, error) {
+	var selected, all []*graph.Pair
+	for _, app := range apps {
+		selected = append(selected, app.Pair)
+		all = append(all, app.Among.Pairs...)
+	}
+	for _, p := range all {
 		p.Interest = graph.Unselected
 	}
-	for _, p := range pairs {
+	for _, p := range selected {
 		p.Interest = graph.Selected
 	}
-	options.Detector = a.request.Detector
-	return output.Apps(ctx, group.Once(slices.Concat(pairs, a.Pairs)), options)
+	options := output.Options{Form: form, Detector: apps[0].Among.request.Detector}
+	return output.Apps(ctx, group.Once(slices.Concat(selected, all)), options)
 }

@@ -15,14 +15,16 @@ import (
 
 // Report is a verdict, the groups that explain it, and the next steps.
 type Report struct {
-	Preface  Group // if it has a title, it opens Markdown and HTML; its rows are alerts, each a state and a text
-	Verdict  string
-	Failed   bool   // marks the verdict as a failure
-	Doubtful bool   // marks a verdict that is no failure as incomplete, or as one with warnings
-	Neutral  bool   // in Markdown, keeps the green mark from a verdict that is neither of these
-	Counts   string // a line that follows the verdict in every format
-	Summary  string // a line that follows the verdict; only text shows it
-	Outcome  string // what was written, and where
+	Preface Group // if it has a title, it opens Markdown and HTML; its rows are alerts, each a state and a text
+	Verdict string
+	// Continues is true for a later part of a report that is printed as it goes. Only text shows such parts.
+	Continues bool
+	Failed    bool   // marks the verdict as a failure
+	Doubtful  bool   // marks a verdict that is no failure as incomplete, or as one with warnings
+	Neutral   bool   // in Markdown, keeps the green mark from a verdict that is neither of these
+	Counts    string // a line that follows the verdict in every format
+	Summary   string // a line that follows the verdict; only text shows it
+	Outcome   string // what was written, and where
 	// OutcomeLast makes text show the outcome after the groups, so that the cause of a verdict follows it directly.
 	OutcomeLast bool
 	// Remarks are lines that text shows before such an outcome.

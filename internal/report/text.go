@@ -22,11 +22,14 @@ type Text struct {
 
 	out  strings.Builder
 	grid grid // the layout of the last table
+	// continues is Report.Continues of the report that is being rendered.
+	continues bool
 }
 
 // Render returns the report as text.
 func (t *Text) Render(r *Report) string {
 	t.out.Reset()
+	t.continues = r.Continues
 	style := "bold"
 	if r.Failed {
 		style = "bad"
@@ -306,7 +309,7 @@ func (t *Text) line(text string) {
 
 // gap prints an empty line, unless nothing has been printed yet.
 func (t *Text) gap() {
-	if t.out.Len() > 0 {
+	if t.out.Len() > 0 || t.continues {
 		t.line("")
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -101,11 +102,19 @@ func (o *repoOptions) refuseFlagsForAddOns(repo appedit.Repo, apps []string) err
 	return nil
 }
 
+// onlyAddOns returns the add-ons that some names mean, or nil if they also fit an app of the platform.
+func (o *repoOptions) onlyAddOns(ctx context.Context, tree *repotree.Tree, names []string) []string {
+	listed, _ := o.withoutWarnings().listApps(ctx, tree, names, "") // The caller reports an unknown name.
+	if len(listed.ids) > 0 {
+		return nil
+	}
+	return report.Distinct(listed.addOns, func(addOn argoapps.Listed) string { return addOn.App })
+}
+
 // refuseAddOns returns an error if some names mean only add-ons. instead says what does the job of the command for those.
 func (o *repoOptions) refuseAddOns(ctx context.Context, tree *repotree.Tree, names []string, instead finding.Advice) error {
-	listed, _ := o.withoutWarnings().listApps(ctx, tree, names, "") // The caller reports an unknown name.
-	if len(listed.addOns) > 0 && len(listed.ids) == 0 {
-		return errForAddOn(o.Cmd.Name(), listed.addOns[0].App, instead)
+	if addOns := o.onlyAddOns(ctx, tree, names); len(addOns) > 0 {
+		return errForAddOn(o.Cmd.Name(), addOns[0], instead)
 	}
 	return nil
 }

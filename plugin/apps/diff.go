@@ -25,28 +25,31 @@ type diffOptions struct {
 	charts          cli.ChartFlags
 	objects, server bool
 	base            baseFlags
+	// app is the same as the argument, and against is the app to compare it with.
+	app, against string
 }
 
 // NewCmdDiff returns the command kubectl apl diff.
 func NewCmdDiff(streams cli.Streams, env cli.Env, connection *cli.Connection) *cobra.Command {
 	o := &diffOptions{Command: cli.NewCommand(streams, env, connection)}
 	f := o.Define(o.run, &cobra.Command{
-		Use:   "diff [APP...] [--repo DIR] [--base REV | --manifests]",
-		Short: "Compare the work tree with the cluster, or with a git revision",
-		Long: `Shows how the values in the work tree differ from the live ones. With --base,
-shows the objects that a change affects, in any Argo CD repository and without
-a cluster. Exits 1 if there are differences.`,
+		Use:   "diff [APP...] [--repo DIR] [--base REV | --against OTHER | --manifests]",
+		Short: "Compare apps with the cluster, a git revision, or each other",
+		Long: `Shows how the values in the work tree differ from the live ones. --base shows
+what a change affects, and --against what differs between two apps, both in any
+Argo CD repository and without a cluster. Exits 1 if there are differences.`,
 		Example: `  # What merging this branch would do
   kubectl apl diff --base main --repo values --charts apl-core
 
   # The objects of one app, as the API server would store them
   kubectl apl diff docs/wiki --repo values --charts apl-core \
     --manifests --server-side`,
-		ValidArgsFunction: cli.CompleteApps(cli.RepoApps(&o.Repo.Dir)).Apps,
+		ValidArgsFunction: o.completeApps,
 	})
 	f.BoolVar(&o.objects, "manifests", false, "compare rendered objects instead of values")
 	f.BoolVar(&o.server, "server-side", false, "with --manifests, use a dry run on the API server")
 	o.base.add(f)
+	o.addAgainst(f)
 	f.LiveFiles(&o.filenames)
 	f.Lookup("filename").Usage += "; with --base, those that are not in git, and cluster Secrets"
 	o.charts.Add(f, true)
@@ -61,6 +64,10 @@ a cluster. Exits 1 if there are differences.`,
 
 func (o *diffOptions) run(ctx context.Context, names []string) error {
 	switch {
+	case o.Cmd.Flags().Changed("against"):
+		return o.runAgainst(ctx, names)
+	case o.Cmd.Flags().Changed("app"):
+		return errors.New("--app needs --against; otherwise name the apps as arguments")
 	case o.Has("base"):
 		return o.runBase(ctx, names)
 	case o.Cmd.Flags().Changed("base"):

@@ -106,12 +106,22 @@ func (o *diffOptions) openWithBase(ctx context.Context, options source.Options) 
 	return source.Open(ctx, options)
 }
 
+// repoOptions returns the options with which the commands that edit read the same repo.
+func (o *diffOptions) repoOptions() *repoOptions {
+	flags := argoFlags{filenames: o.filenames, repos: o.base.repos, target: o.base.target}
+	options := &repoOptions{Command: o.Command, charts: o.charts, schemaDir: o.base.schemaDir, argo: flags}
+	options.Connection = nil // A search must not clear -n.
+	return options
+}
+
 // appsOfObjects is repoOptions.appsOfObjects with the flags of a preview.
 func (o *diffOptions) appsOfObjects(ctx context.Context, names []string) ([]string, error) {
-	flags := argoFlags{filenames: o.filenames, repos: o.base.repos, target: o.base.target}
-	finder := &repoOptions{Command: o.Command, charts: o.charts, schemaDir: o.base.schemaDir, argo: flags}
-	finder.Connection = nil // The search must not clear -n.
-	return finder.appsOfObjects(ctx, names)
+	return o.repoOptions().appsOfObjects(ctx, names)
+}
+
+// completeApps completes the name of an app in either kind of repository.
+func (o *diffOptions) completeApps(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
+	return o.repoOptions().completeApp(cli.CompleteApps(cli.RepoApps(&o.Repo.Dir)).Apps)(cmd, args, word)
 }
 
 // openedPreview is a repo with all that is known to render its apps. The caller closes the repo.

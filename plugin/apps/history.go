@@ -1,6 +1,7 @@
 package apps
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -14,7 +15,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
-	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
@@ -22,30 +22,32 @@ import (
 
 type historyOptions struct {
 	repoOptions
-	path string
+	path  string
+	limit int
 }
 
 // NewCmdHistory returns the command kubectl apl history.
 func NewCmdHistory(streams cli.Streams, env cli.Env) *cobra.Command {
 	o := &historyOptions{repoOptions: repoOptions{Command: cli.NewCommand(streams, env, nil)}}
 	f := o.Define(o.run, &cobra.Command{
-		Use:   "history [APP [--path KEY]]",
-		Short: "Show who changed an app's values and chart, when and why",
-		Long: `Lists each change of an app's values and chart, newest first, with the command
-that undoes it. Without APP, lists the recent commits of all apps.`,
-		Example: `  # Show all changes of an app
+		Use:   "history [APP] [--limit N] [--path KEY]",
+		Short: "List the commits that changed an app, and the way back",
+		Long: `Lists the commits that changed an app's objects, newest first, with their images.
+On App Platform, it lists the changed values, and without APP those of all apps.`,
+		Example: `  # Find the release before the last
   kubectl apl history wiki
 
-  # Show the changes of one key, for a script
+  # Show the changes of one key of a platform app, for a script
   kubectl apl history wiki --path replicas -o json`,
 		Args:              cobra.MaximumNArgs(1),
-		ValidArgsFunction: cli.CompleteApps(cli.RepoApps(&o.Repo.Dir)).App,
+		ValidArgsFunction: o.completeOneTarget(o.completeApp(cli.CompleteApps(cli.RepoApps(&o.Repo.Dir)).App)),
 	})
-	f.StringVar(&o.path, "path", "", "show only `KEY`: a.b, env[0], a[\"b.c\"]")
+	f.IntVar(&o.limit, "limit", 0, fmt.Sprintf("list at most `N` commits (default outside App Platform: %d)", defaultReleases))
+	f.StringVar(&o.path, "path", "", "on App Platform, show only `KEY`: a.b, env[0], a[\"b.c\"]")
 	f.Complete("path", o.completePaths)
 	f.ReadsRepo()
 	o.charts.Add(f, false)
-	f.Lookup("charts").Usage += ", to find the app of a workload"
+	o.argo.addPreview(f)
 	f.Mark(cli.Rare, "charts", "fetch")
 	f.Output(cli.Formats()...)
 	return o.Cmd
@@ -66,9 +68,12 @@ func (o *historyOptions) run(ctx context.Context, args []string) error {
 	if err != nil {
 		return fmt.Errorf("--path: %w", err)
 	}
+	if o.Cmd.Flags().Changed("limit") && o.limit < 1 {
+		return errors.New("--limit must be 1 or more")
+	}
 	o.Streams.Busy(ctx, "reading the history")
-	if err := o.RefuseInArgoRepo(ctx, "history", insteadOfHistory(args)); err != nil {
-		return err
+	if o.IsArgoRepo(ctx) {
+		return o.listReleases(ctx, args)
 	}
 	tree, err := cli.OpenTree(o.Repo.Dir)
 	if err != nil {
@@ -81,6 +86,12 @@ func (o *historyOptions) run(ctx context.Context, args []string) error {
 	}
 	if len(args) == 0 {
 		return o.listRecent(ctx, tree, clone)
+	}
+	if len(o.onlyAddOns(ctx, tree, args)) > 0 {
+		return o.listReleases(ctx, args)
+	}
+	if err := o.RefuseArgoFlags("filename", "kube-version", "api-versions"); err != nil {
+		return err
 	}
 	request, err := o.request(ctx, tree, clone, args[0])
 	if err != nil {
@@ -99,6 +110,9 @@ func (o *historyOptions) run(ctx context.Context, args []string) error {
 		return err
 	}
 	result := read.Report(path, o.Repo.Dir)
+	if o.limit > 0 {
+		result.Entries = result.Entries[:min(o.limit, len(result.Entries))]
+	}
 	return o.Finish(o.View().History(result), result, false, cli.Outcome{})
 }
 
@@ -116,7 +130,7 @@ func (o *historyOptions) listRecent(ctx context.Context, tree *repotree.Tree, cl
 	if o.Format != cli.Table {
 		limit = 100
 	}
-	recent, err := clone.Recent(ctx, repo, limit)
+	recent, err := clone.Recent(ctx, repo, cmp.Or(o.limit, limit))
 	if err != nil {
 		return err
 	}
@@ -147,9 +161,6 @@ func (o *historyOptions) request(ctx context.Context, tree *repotree.Tree, clone
 			return history.Request{}, err
 		}
 	}
-	if err := o.refuseAddOns(ctx, tree, names, insteadOfHistory(names)); err != nil {
-		return history.Request{}, err
-	}
 	ids, err := applist.Select(repo, names, "")
 	if err != nil {
 		return history.Request{}, err
@@ -159,9 +170,4 @@ func (o *historyOptions) request(ctx context.Context, tree *repotree.Tree, clone
 	}
 	application, _ := applist.Application(repo, ids[0]) // Ignore a broken file: that is when users need the history most.
 	return history.RequestFor(ids[0], application, o.Helm), nil
-}
-
-// insteadOfHistory says how to see the history of apps outside a values repo. The command get works for every kind of source.
-func insteadOfHistory(apps []string) finding.Advice {
-	return "use git log -p on the app's folder and value files, and list those with " + finding.Command("kubectl apl get", apps...)
 }

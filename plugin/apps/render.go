@@ -10,12 +10,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/output"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
@@ -31,17 +30,17 @@ type renderOptions struct {
 func NewCmdRender(streams cli.Streams, env cli.Env, connection *cli.Connection) *cobra.Command {
 	o := &renderOptions{diffOptions: diffOptions{Command: cli.NewCommand(streams, env, connection)}}
 	f := o.Define(o.run, &cobra.Command{
-		Use:   "render [APP...] [--show-secrets] [--output-dir DIR]",
+		Use:   "render [APP...] [KIND/NAME] [--show-secrets] [--output-dir DIR]",
 		Short: "Print the objects of apps as YAML",
 		Long: `Renders the work tree of any Argo CD repository, without a cluster.
-For a single object, use --output-dir, which writes each to a file of its own.
+A KIND/NAME after the apps prints only that object.
 Exits 1 if an app fails to render, and 2 if one is left out for another reason.`,
-		Example: `  # Print the objects of one app
-  kubectl apl render docs/wiki --repo values --charts apl-core
+		Example: `  # Print one object of an app
+  kubectl apl render docs/wiki deployment/wiki --repo values --charts apl-core
 
   # Save those of all apps, for a tool such as kubeconform
   kubectl apl render --repo values --charts apl-core > objects.yaml`,
-		ValidArgsFunction: cli.CompleteApps(cli.RepoApps(&o.Repo.Dir)).Apps,
+		ValidArgsFunction: o.completeAppsAndObject,
 	})
 	f.BoolVar(&o.showSecrets, "show-secrets", false, "do not mask secrets")
 	f.Dir(&o.outputDir, "output-dir", "write one file for each object into this folder")
@@ -55,24 +54,38 @@ Exits 1 if an app fails to render, and 2 if one is left out for another reason.`
 	o.base.target.AddTarget(f)
 	f.Lookup("kube-version").Usage = "Kubernetes version to render for (default: " + move.BuiltInKubernetes + ")"
 	f.Mark(cli.Rare, buildOptionsFlag, "schema-dir")
+	f.Output(string(cli.YAML), string(cli.JSON))
 	return o.Cmd
+}
+
+// completeAppsAndObject completes an app, or an object of the apps before it.
+func (o *renderOptions) completeAppsAndObject(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
+	finder := o.repoOptions()
+	finder.argo.apps = args
+	return finder.completeTargets(o.completeApps)(cmd, args, word)
 }
 
 func (o *renderOptions) run(ctx context.Context, names []string) error {
 	if o.Cmd.Flags().Changed("output-dir") && o.outputDir == "" {
 		return errors.New("--output-dir is empty; name a folder")
 	}
+	if err := o.Excludes("output-dir", "output"); err != nil {
+		return err
+	}
 	form := output.MaskedObjects
 	if o.showSecrets {
 		form = output.PlainObjects
 	}
-	apps, err := o.export(ctx, names, output.Options{Form: form})
+	apps, err := o.exportWithObject(ctx, names, output.Options{Form: form})
 	if err != nil {
 		return err
 	}
-	if o.outputDir != "" {
+	switch {
+	case o.outputDir != "":
 		err = o.writeFiles(apps, len(names) == 0)
-	} else {
+	case o.Format == cli.JSON:
+		err = o.printList(apps)
+	default:
 		err = o.printDocuments(apps)
 	}
 	if err != nil {
@@ -95,26 +108,53 @@ func (o *renderOptions) printDocuments(apps []output.App) error {
 	return out.Flush()
 }
 
+func (o *renderOptions) printList(apps []output.App) error {
+	list, err := output.ListObjects(apps)
+	if err != nil {
+		return err
+	}
+	return cli.PrintData(o.Streams.Out, cli.JSON, list)
+}
+
 // export renders the named apps of the work tree, or all.
 func (o *diffOptions) export(ctx context.Context, names []string, options output.Options) ([]output.App, error) {
-	cli.SilenceHelm()
 	o.Streams.Busy(ctx, "rendering")
 	defer o.Streams.Quiet()
-	p, err := o.openPreview(ctx, source.OpenWorkTree)
+	names, err := o.appsOfObjects(ctx, names)
 	if err != nil {
 		return nil, err
 	}
-	defer p.repo.Close()
-	p.request.FetchFor, err = o.appsOfObjects(ctx, names)
-	if err != nil {
-		return nil, err
-	}
-	found, err := preview.FindApps(ctx, p.repo, p.request)
+	found, err := o.findApps(ctx, names...)
 	if err != nil {
 		return nil, err
 	}
 	defer found.Close()
-	return found.Render(ctx, p.request.FetchFor, options)
+	return found.Render(ctx, names, options)
+}
+
+// exportWithObject is like export, but a KIND/NAME after the names of apps selects one of their objects. A name such as docs/wiki
+// means an app if there is one.
+func (o *renderOptions) exportWithObject(ctx context.Context, names []string, options output.Options) ([]output.App, error) {
+	isObject := func(name string) bool { return workload.ParseName(name).HasBuiltInKind() }
+	last := len(names) - 1
+	if last < 1 || !strings.Contains(names[last], "/") || slices.ContainsFunc(names[:last], isObject) {
+		return o.export(ctx, names, options)
+	}
+	o.Streams.Busy(ctx, "rendering")
+	defer o.Streams.Quiet()
+	found, err := o.findApps(ctx, names...)
+	if err != nil {
+		return nil, err
+	}
+	defer found.Close()
+	if found.Has(names[last]) {
+		return found.Render(ctx, names, options)
+	}
+	apps, err := found.Render(ctx, names[:last], options)
+	if err != nil {
+		return nil, err
+	}
+	return output.WithOnly(apps, names[last])
 }
 
 func (o *renderOptions) warnOfStandIns(apps []output.App) {

@@ -5,10 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
@@ -85,10 +87,11 @@ func (o *valuesOptions) addObjectEditFlags(f cli.Flags, namespaceUsage string) {
 
 // addFrom adds --from, and what the help says about it.
 func (o *setOptions) addFrom(f cli.Flags) {
-	f.StringVar(&o.flags.From, "from", "", "copy the tags and digests that `APP` has in git")
+	f.StringVar(&o.flags.From, "from", "", "copy the tags and digests that `APP` has in git; APP@REV for a commit")
 	f.Complete("from", o.completeAppFlag)
 	o.Cmd.Use = "image TARGET... (CONTAINER=IMAGE... | IMAGE=TAG... | --from APP[@REV])"
-	o.Cmd.Example += "\n  # Promote what staging has\n  kubectl apl set image --from wiki-staging --app wiki-prod"
+	o.Cmd.Example += "\n  # Promote what staging has\n  kubectl apl set image --from wiki-staging --app wiki-prod" +
+		"\n  # Go back to the images of an earlier commit\n  kubectl apl set image --from wiki-prod@HEAD~3 --app wiki-prod"
 }
 
 // addEditFlags adds the flags of all commands that edit an app's overrides.
@@ -143,6 +146,17 @@ func (o *setOptions) run(ctx context.Context, args []string) error {
 		EditRequest: o.editRequest(), Subcommand: o.subcommand, Change: change, Targets: names, Namespace: o.objectNamespace(), KeepGoing: o.keepGoing,
 	}
 	request.From = o.flags.From
+	if strings.Contains(request.From, "@") && !repo.Whole().IsApp(request.From) {
+		found, err := o.withoutWarnings().findApps(ctx, request.From) // Opening the repo has printed the same warnings.
+		if err != nil {
+			return err
+		}
+		defer found.Close()
+		request.FromPast, err = releases.ImagesAt(ctx, found.Apps, request.From, found.request.Detector)
+		if err != nil {
+			return fmt.Errorf("--from: %w", err)
+		}
+	}
 	edits, err := set(ctx, repo, request)
 	if err != nil {
 		return err

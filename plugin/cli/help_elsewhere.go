@@ -51,6 +51,15 @@ func insteadOfDiff(args []string) finding.Advice {
 	if len(args) != 2 {
 		return ""
 	}
-	return "no command compares two apps, but " + finding.Command("kubectl apl set image --from SOURCE --app TARGET") +
-		" shows the images that differ, and " + finding.Command("kubectl apl render APP") + " prints all objects of one"
+	return "compare two apps with " + finding.Command("kubectl apl diff", args[0], "--against", args[1])
+}
+
+// InsteadOfRollback says how an ordinary repository goes back to an earlier release, given the arguments of rollback.
+func InsteadOfRollback(apps []string) finding.Advice {
+	app := "APP"
+	if len(apps) == 1 {
+		app = apps[0]
+	}
+	return "find the last good commit with " + finding.Command("kubectl apl history", app) + ", and go back to its images with " +
+		finding.Command("kubectl apl set image", "--from", app+"@REV", "--app", app, "--write")
 }

@@ -86,7 +86,7 @@ func (c *Command) RefuseInArgoRepo(ctx context.Context, feature string, instead 
 
 // ErrForPlatform returns the error for a feature that needs a values repo. The advice can be empty.
 func ErrForPlatform(feature string, instead finding.Advice) error {
-	const works = "get, values, why, set, edit, validate, render and diff --base work here"
+	const works = "get, values, why, set, patch, edit, validate, render, history, diff --base and diff --against work here"
 	return finding.Errorf("%s is for App Platform, and this is another Argo CD repository; %s", feature, cmp.Or(instead, works))
 }
 
@@ -103,7 +103,7 @@ func (c *Command) explainMissingRepo(ctx context.Context, err error) error {
 	feature := strings.TrimPrefix(c.Cmd.CommandPath(), c.Cmd.Root().CommandPath()+" ")
 	var instead finding.Advice
 	if feature == "diff" {
-		feature = "diff without --base"
+		feature = "diff without --base or --against"
 		instead = insteadOfDiff(c.Cmd.Flags().Args())
 	}
 	return fmt.Errorf("%w\n%w", ErrForPlatform(feature, instead), err)

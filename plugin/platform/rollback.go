@@ -97,6 +97,8 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 		return o.listBackups(apps)
 	case o.options.OnlyArtifacts && len(apps) > 0:
 		return errors.New("--artifacts selects all -artifacts releases; leave out the apps, or --artifacts")
+	case len(o.filenames) == 0 && !o.clusterOnly && o.FindArgoRepoWith(ctx, true) != "":
+		return cli.ErrForPlatform("rollback", cli.InsteadOfRollback(apps))
 	case len(o.filenames) == 0 && !o.Push:
 		return errors.New("missing -f or --push; add --push, which needs no backup, and --dry-run to see the plan first")
 	}

@@ -22,12 +22,14 @@ const typeImage = "type the image as CONTAINER=IMAGE in place of --from"
 // Promote is like Set for set image. Each container of the targets gets the tag and the digest that its partner has in the app
 // request.From. The request has no Change.
 func Promote(ctx context.Context, repo appedit.Repo, request SetRequest) (*appedit.Edits, error) {
-	source, err := readImageSource(ctx, repo.Whole(), request.From)
+	source, err := newImageSource(ctx, repo.Whole(), request)
 	if err != nil {
 		return nil, fmt.Errorf("--from: %w", err)
 	}
 	request.From = source.name
-	request.FromApplication = source.application
+	if source.past == nil { // No push can change the images of a commit.
+		request.FromApplication = source.application
+	}
 	f := newFinder(repo, request.Namespace)
 	targets, missed, err := findOtherTargets(ctx, f, request, source)
 	if err != nil {
@@ -113,7 +115,7 @@ func (p *promoter) addApp(ctx context.Context, whole promotion.App, targets []Ta
 	if err := p.source.checkBranch(ctx, targets[0].app); err != nil {
 		return err
 	}
-	pairs := promotion.Pairs(whole, promotion.App{Name: p.source.application, Containers: p.source.containers})
+	pairs := p.source.pairsOf(whole)
 	for _, t := range targets {
 		own := group.Where(pairs, func(pair promotion.Pair) bool { return pair.Target.Workload == t.Object.ID })
 		lacksImages := len(own) == 0 || slices.ContainsFunc(t.parts, func(part string) bool { return part != "" })
@@ -185,7 +187,7 @@ func (p *promoter) describe(t Target, name appedit.ContainerName, pair promotion
 		Before:          t.app.hide(pair.Target.Image.String()),
 		After:           t.app.hide(pair.Promoted().String()),
 		Source:          p.source.hide(partner.String()),
-		OtherRepository: partner.Repository() != pair.Target.Image.Repository(),
+		OtherRepository: partner.Repository() != pair.Promoted().Repository(),
 		Downgrade:       pair.IsDowngrade(),
 	}
 }

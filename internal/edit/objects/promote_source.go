@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -20,6 +21,29 @@ type imageSource struct {
 	containers        []promotion.Container
 	hiders            []appedit.Hider
 	isAssumed         bool
+	// past is nil unless the source is an app in an earlier commit. There are no apps then.
+	past *releases.Images
+}
+
+// newImageSource returns the source of a promotion.
+func newImageSource(ctx context.Context, repo appedit.Repo, request SetRequest) (*imageSource, error) {
+	past := request.FromPast
+	switch {
+	case past == nil:
+		return readImageSource(ctx, repo, request.From)
+	case past.Containers == nil:
+		return nil, finding.Errorf("%s has no workload with an image; list the commits with %s", past.Title(), finding.Command("kubectl apl history", past.Name()))
+	}
+	return &imageSource{name: past.Title(), application: past.Name(), containers: past.Containers, isAssumed: past.After.Guessed, past: past}, nil
+}
+
+// pairsOf returns a pair for each container of a target's Application.
+func (s *imageSource) pairsOf(target promotion.App) []promotion.Pair {
+	source := promotion.App{Name: s.application, Containers: s.containers}
+	if s.past != nil && s.past.NameToday == target.Name {
+		return promotion.PairsWithPast(target, source)
+	}
+	return promotion.Pairs(target, source)
 }
 
 // readImageSource renders the one Application that a name means.
@@ -79,9 +103,14 @@ func (s *imageSource) checkBranch(ctx context.Context, target *renderedApp) erro
 	if target.Argo == nil {
 		return nil
 	}
+	if s.past != nil && s.past.NameToday != target.Argo.Pair.Name() {
+		if branch := s.past.BranchApartFrom(ctx, target.Argo.Pair); branch != "" {
+			return fmt.Errorf("%s follows the branch %s, which lacks that commit; name one of its commits after the @", s.application, branch)
+		}
+	}
 	for _, r := range group.Where(s.apps, func(r *renderedApp) bool { return r.Argo != nil }) {
 		if branch := r.Argo.Pair.BranchApartFrom(ctx, target.Argo.Pair); branch != "" {
-			return fmt.Errorf("%s follows the branch %s, so the work tree does not show its images; look them up there, and %s", s.name, branch, typeImage)
+			return fmt.Errorf("%s follows the branch %s, so the work tree does not show its images; pass --from %s", s.name, branch, r.Argo.Pair.NameOnBranch(ctx, branch))
 		}
 	}
 	return nil
@@ -89,6 +118,9 @@ func (s *imageSource) checkBranch(ctx context.Context, target *renderedApp) erro
 
 // hide returns a name or an image with a mask in place of each secret of the source.
 func (s *imageSource) hide(text string) string {
+	if s.past != nil {
+		return s.past.Hide(text)
+	}
 	for _, hider := range s.hiders {
 		text = hider.Name(text)
 	}
@@ -107,6 +139,8 @@ func (s *imageSource) whyNotCopied(pair promotion.Pair) string {
 		return fmt.Sprintf("has a partner without a valid tag or digest in %s: %s", s.name, s.list(pair.Partners))
 	case s.hide(version) != version:
 		return "has a partner whose tag is a secret of " + s.name
+	case s.hide(pair.Promoted().Name) != pair.Promoted().Name && pair.Promoted().Name != pair.Target.Image.Name:
+		return "had an image whose name is a secret of " + s.name
 	case pair.NeedsDigest() && pair.Target.Image.Digest != "":
 		return fmt.Sprintf("would lose its digest, since its partner in %s has none: %s", s.name, s.list(pair.Partners))
 	case pair.NeedsDigest():

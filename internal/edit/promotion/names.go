@@ -41,28 +41,30 @@ type plainName struct{ kind, workload, container string }
 
 // plainNames returns the plainName of each container of an app, for a comparison with another app.
 func plainNames(app, other App) map[Container]plainName {
-	affix := affixOf(app, other)
-	without := func(name string) string {
-		words := environment.Words(name)
-		rest := slices.DeleteFunc(slices.Clone(words), func(word string) bool { return slices.Contains(affix, word) })
-		if len(rest) == 0 && slices.ContainsFunc(words, func(word string) bool { return !environment.Is(word) }) {
-			return name // The only workloads of two apps, such as mail and web, need not be the same.
-		}
-		return strings.Join(rest, "-")
-	}
+	affix := AffixOf(app.Name, app.workloadNames(), other.workloadNames())
 	names := map[Container]plainName{}
 	for _, c := range app.Containers {
-		names[c] = plainName{kind: c.Workload.Kind, workload: without(c.Workload.Name), container: without(c.Name)}
+		names[c] = plainName{kind: c.Workload.Kind, workload: affix.Without(c.Workload.Name), container: affix.Without(c.Name)}
 	}
 	return names
 }
 
-// affixOf returns the words that an app adds to the names of its workloads. All those names begin or end with them, or they
-// are environments in the app's own name. No workload of the other app has such a word.
-func affixOf(app, other App) []string {
+func (a App) workloadNames() (names []string) {
+	for _, c := range a.Containers {
+		names = append(names, c.Workload.Name)
+	}
+	return names
+}
+
+// Affix holds the words that an app adds to the names of its objects, such as staging in staging-web.
+type Affix []string
+
+// AffixOf returns the affix of an app, given the names of its workloads and of those of another app. All its names begin or end
+// with such a word, or the word is an environment in the app's own name. No workload of the other app has it.
+func AffixOf(app string, workloads, others []string) Affix {
 	var prefix, reversedSuffix []string
-	for i, c := range app.Containers {
-		words := environment.Words(c.Workload.Name)
+	for i, name := range workloads {
+		words := environment.Words(name)
 		reversed := slices.Clone(words)
 		slices.Reverse(reversed)
 		if i == 0 {
@@ -71,9 +73,19 @@ func affixOf(app, other App) []string {
 		prefix, reversedSuffix = commonStart(prefix, words), commonStart(reversedSuffix, reversed)
 	}
 	isInOther := func(word string) bool {
-		return slices.ContainsFunc(other.Containers, func(c Container) bool { return slices.Contains(environment.Words(c.Workload.Name), word) })
+		return slices.ContainsFunc(others, func(name string) bool { return slices.Contains(environment.Words(name), word) })
 	}
-	return slices.DeleteFunc(slices.Concat(prefix, reversedSuffix, environment.In(app.Name)), isInOther)
+	return slices.DeleteFunc(slices.Concat(prefix, reversedSuffix, environment.In(app)), isInOther)
+}
+
+// Without returns the other words of a name, joined by dashes.
+func (a Affix) Without(name string) string {
+	words := environment.Words(name)
+	rest := slices.DeleteFunc(slices.Clone(words), func(word string) bool { return slices.Contains(a, word) })
+	if len(rest) == 0 && slices.ContainsFunc(words, func(word string) bool { return !environment.Is(word) }) {
+		return name // The only workloads of two apps, such as mail and web, need not be the same.
+	}
+	return strings.Join(rest, "-")
 }
 
 func commonStart(a, b []string) []string {

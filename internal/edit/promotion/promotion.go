@@ -22,19 +22,28 @@ type Pair struct {
 	Partners []Container
 	// Uncertainty says why the target must not get the tag of its partners, or is "".
 	Uncertainty string
+	// Restores is true if the partners are the target itself in an earlier commit. It then gets their whole image.
+	Restores bool
 }
 
 // Differs reports whether the promotion has to change the target, or has to stop at it. A target keeps its digest if the
 // partners have the same tag without one.
 func (p Pair) Differs() bool {
 	present := p.Target.Image
+	if p.Restores && p.Promoted().Repository() != present.Repository() {
+		return true
+	}
 	keepsDigest := present.Tag != "" && allHaveVersion(p.Partners, workload.Image{Tag: present.Tag}.Version())
 	return p.Uncertainty != "" || (!allHaveVersion(p.Partners, present.Version()) && !keepsDigest)
 }
 
-// Promoted returns the target's image with the tag and the digest of its partners. The pair must have a partner.
+// Promoted returns the image that the target is to get. Unless the pair restores another image, that is its own with the tag and
+// the digest of its partners. The pair must have a partner.
 func (p Pair) Promoted() workload.Image {
 	image := p.Target.Image
+	if earlier := p.Partners[0].Image; p.Restores && earlier.Repository() != image.Repository() {
+		return earlier
+	}
 	image.Tag = p.Partners[0].Image.Tag
 	image.Digest = p.Partners[0].Image.Digest
 	return image
@@ -65,6 +74,33 @@ func Pairs(target, source App) (pairs []Pair) {
 			pairs = append(pairs, pairByName(c, partners))
 		} else {
 			pairs = append(pairs, pairByImage(c, target.Containers, source.Containers, unpaired))
+		}
+	}
+	return pairs
+}
+
+// PairsWithPast is like Pairs for an earlier version of the same app. A container that is newer has no partner, whatever its image.
+func PairsWithPast(target, earlier App) (pairs []Pair) {
+	targetNames, earlierNames := plainNames(target, earlier), plainNames(earlier, target)
+	byKey := map[string]Container{}
+	for _, c := range earlier.Containers {
+		byKey[c.Key()] = c
+	}
+	stillExists := map[string]bool{}
+	for _, c := range target.Containers {
+		stillExists[c.Key()] = true
+	}
+	for _, c := range target.Containers {
+		if partner, existed := byKey[c.Key()]; existed {
+			pairs = append(pairs, Pair{Target: c, Partners: []Container{partner}, Restores: true})
+			continue
+		}
+		// The workload can have got another namespace or prefix since, unless the old one is still there.
+		isRenamed := func(other Container) bool { return earlierNames[other] == targetNames[c] && !stillExists[other.Key()] }
+		if renamed := group.Where(earlier.Containers, isRenamed); len(renamed) > 0 {
+			pairs = append(pairs, pairByName(c, renamed))
+		} else {
+			pairs = append(pairs, Pair{Target: c})
 		}
 	}
 	return pairs

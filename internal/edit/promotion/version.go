@@ -48,9 +48,10 @@ var (
 )
 
 // NeedsDigest reports whether the partners lack a digest that the target has to get: their tag can move or is a placeholder, or
-// the target has a digest today. The pair must have a partner.
+// the target has a digest today, and does not go back to a time without one. The pair must have a partner.
 func (p Pair) NeedsDigest() bool {
 	promoted := p.Promoted()
 	isLoose := looseTag.MatchString(promoted.Tag) && !commitTag.MatchString(promoted.Tag)
-	return promoted.Digest == "" && (isLoose || p.Target.Image.Digest != "")
+	isPinned := p.Target.Image.Digest != "" && !p.Restores
+	return promoted.Digest == "" && (isLoose || isPinned)
 }

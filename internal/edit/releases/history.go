@@ -40,8 +40,8 @@ type Request struct {
 	// Log is the history of the clone.
 	Log      *filelog.Log
 	Detector *secret.Detector
-	// Found is called with each entry as soon as it is known.
-	Found func(Entry) error
+	// Found is called after each entry that is added to the history.
+	Found func(*History) error
 	Warn  func(format string, args ...any)
 }
 
@@ -52,7 +52,7 @@ func Read(ctx context.Context, app preview.NamedApp, request Request) (*History,
 	if err != nil {
 		return nil, err
 	}
-	h := &History{APIVersion: finding.APIVersion, Kind: "AppHistory", App: app.Name(), Entries: []Entry{}}
+	h := &History{APIVersion: finding.APIVersion, Kind: "ObjectHistory", App: app.Name(), Entries: []Entry{}}
 	for lookedAt := 0; later != nil; lookedAt++ {
 		commit, err := request.Log.LastChangeBelow(ctx, later.commit, later.paths()...)
 		if err != nil {
@@ -71,7 +71,7 @@ func Read(ctx context.Context, app preview.NamedApp, request Request) (*History,
 		}
 		if entry, changesApp := describe(ctx, request.Detector, commit, earlier, later); changesApp && ctx.Err() == nil {
 			h.Entries = append(h.Entries, entry)
-			if err := request.Found(entry); err != nil {
+			if err := request.Found(h); err != nil {
 				return nil, err
 			}
 		}

@@ -3,12 +3,10 @@ package releases
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"maps"
 	"path"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
@@ -98,7 +96,9 @@ func (v *version) objects(ctx context.Context) ([]manifest.Text, error) {
 
 // problem returns why the app does not render, without its secrets.
 func (v *version) problem(ctx context.Context) string {
-	apps, err := v.app.Among.Export(ctx, output.Options{Form: output.Images}, &graph.Pair{After: v.node, Owner: v.app.Owner})
+	app := v.app
+	app.Pair = &graph.Pair{After: v.node, Owner: v.app.Owner}
+	apps, err := preview.Export(ctx, output.Images, app)
 	if err != nil {
 		return err.Error()
 	}
@@ -139,28 +139,6 @@ func (m masker) name(text string) string {
 
 func (m masker) sentence(text string) string {
 	return m.inSecrets.HideInMessage(mask.HideInSentence(m.detected, text))
-}
-
-// Images holds the containers that an app has in a commit.
-type Images struct {
-	preview.NamedApp
-	Containers []promotion.Container
-	// Hide masks the app's secrets in a name or an image.
-	Hide func(string) string
-}
-
-// ImagesOf renders an app, and returns its containers.
-func ImagesOf(ctx context.Context, app preview.NamedApp, detector *secret.Detector) (*Images, error) {
-	v := newVersion(app, app.Commit)
-	texts, err := v.objects(ctx)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %s", app.Title(), v.problem(ctx))
-	}
-	objects, err := manifest.Objects(group.Where(texts, func(text manifest.Text) bool { return !syncrisk.OnlyCRDs(text.Content) }))
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", app.Title(), err)
-	}
-	return &Images{NamedApp: app, Containers: containersOf(objects), Hide: newMasker(ctx, detector, v).name}, nil
 }
 
 // containersOf returns the containers of the workloads and the custom resources among some objects.

@@ -84,3 +84,13 @@ func (p *Pair) branches() (branches []string) {
 	}
 	return branches
 }
+
+// NameOnBranch returns the APP@REV that means the app on a branch. It takes the branch of the remote if the clone has that, since
+// Argo CD reads the remote.
+func (p *Pair) NameOnBranch(ctx context.Context, branch string) string {
+	ofRemote := p.Name() + "@origin/" + branch
+	if _, commit := p.After.Side.Graph.Repo.CutRevision(ctx, ofRemote); commit != "" {
+		return ofRemote
+	}
+	return p.Name() + "@" + branch
+}

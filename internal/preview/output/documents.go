@@ -21,7 +21,7 @@ type Document struct {
 	StandIns []string
 	// MasksMore is true if something other than the data of a Secret is masked.
 	MasksMore bool
-	// Plain is the object with its secrets, and Masked the tree of Text. They are set only with Options.Objects.
+	// Plain is the object with its secrets, and Masked the tree of Text. They are set only as Trees, or with Options.Objects.
 	Plain  manifest.Object
 	Masked map[string]any
 
@@ -30,7 +30,7 @@ type Document struct {
 }
 
 // documentsOf returns the objects of an app, in the order of its sources. A nil masker leaves the secrets in.
-func documentsOf(ctx context.Context, c *rendered.Comparison, m *secrets.ValidMasker, selected []manifest.ID) (documents []Document, err error) {
+func documentsOf(ctx context.Context, c *rendered.Comparison, m *secrets.ValidMasker, options Options) (documents []Document, err error) {
 	random, err := c.After.RandomFields(ctx)
 	if err != nil {
 		return nil, err
@@ -45,28 +45,31 @@ func documentsOf(ctx context.Context, c *rendered.Comparison, m *secrets.ValidMa
 			return nil, err
 		}
 		for _, o := range objects {
-			if !isSelected(o.ID, selected) {
+			if !isSelected(o.ID, options.Objects) {
 				continue
 			}
 			d := Document{Source: text.Source, StandIns: standIns(random, text.Source, o.ID)}
 			tree := o.Tree
+			keepsTrees := options.Form == Trees || slices.Contains(options.Objects, o.ID)
 			if m != nil {
-				m.ByLine = slices.Contains(selected, o.ID)
+				m.ByLine = keepsTrees
 				tree, d.MasksMore = m.Masked(o)
 				d.Source = m.Hide(d.Source)
 				for i, field := range d.StandIns {
 					d.StandIns[i] = m.Hide(field)
 				}
 			}
-			if slices.Contains(selected, o.ID) {
+			if keepsTrees {
 				d.Plain, d.Masked = o, tree
 			}
 			d.stem = stemOfTree(tree)
-			d.Text, err = helmengine.ToYAML(tree)
-			if err != nil {
-				return nil, err
+			if options.Form != Trees {
+				text, err := helmengine.ToYAML(tree)
+				if err != nil {
+					return nil, err
+				}
+				d.Text = text + "\n"
 			}
-			d.Text += "\n"
 			documents = append(documents, d)
 		}
 	}

@@ -3,6 +3,7 @@ package output
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
@@ -24,6 +25,8 @@ const (
 	MaskedObjects Form = iota
 	PlainObjects
 	Images
+	// Trees gives each object the trees Plain and Masked, and no Text. CRDs without secrets have only their Text.
+	Trees
 )
 
 // Options configures Apps.
@@ -39,7 +42,8 @@ type Options struct {
 	Objects []manifest.ID
 }
 
-// App is an Application, or a set that generates none. Only its Documents can have a secret, and only as PlainObjects or with Options.Objects.
+// App is an Application, or a set that generates none. Only its Documents can have a secret, and only as PlainObjects, as Trees
+// or with Options.Objects.
 type App struct {
 	Name string
 	// Problem says why the app is left out, or is "". Fails is true if Argo CD cannot render it either.
@@ -71,7 +75,7 @@ func Apps(ctx context.Context, pairs []*graph.Pair, o Options) ([]App, error) {
 	}
 	additions := make([]syncrisk.Assessment, len(compared))
 	objects := make([][]manifest.Object, len(compared))
-	if o.Form == MaskedObjects {
+	if o.Form == MaskedObjects || o.Form == Trees {
 		for i, c := range compared {
 			additions[i] = rendered.Additions(c)
 			for _, edit := range additions[i].Edits {
@@ -93,15 +97,15 @@ func Apps(ctx context.Context, pairs []*graph.Pair, o Options) ([]App, error) {
 		case o.Form == Images:
 			a.Images = imagesOf(c, maskers[i])
 		case o.Form == PlainObjects:
-			a.Documents, failed = documentsOf(ctx, c, nil, o.Objects)
+			a.Documents, failed = documentsOf(ctx, c, nil, o)
 		default:
-			a.Documents, failed = documentsOf(ctx, c, maskers[i].Valid(objects[i], entries), o.Objects)
+			a.Documents, failed = documentsOf(ctx, c, maskers[i].Valid(objects[i], entries), o)
 		}
 		if failed != nil {
 			a.Problem = hide(failed.Error())
 			a.Fails = !graph.IsSkipped(failed) && !c.After.Guessed
 		}
-		for _, caveat := range caveatsOf(c) {
+		for _, caveat := range slices.Concat(branchCaveat(ctx, selected[i], pairs), caveatsOf(c)) {
 			a.Caveats = append(a.Caveats, hide(caveat))
 		}
 		apps[i] = a
@@ -127,4 +131,13 @@ func caveatsOf(c *rendered.Comparison) (caveats []string) {
 		caveats = append(caveats, message+"; "+graph.VersionAdvice)
 	}
 	return slices.DeleteFunc(caveats, func(text string) bool { return text == "" })
+}
+
+// branchCaveat returns a caveat if Argo CD reads an app from another branch than the rendered one, or else nil.
+func branchCaveat(ctx context.Context, p *graph.Pair, all []*graph.Pair) []string {
+	other := p.OtherBranch(ctx, all, "")
+	if other == nil {
+		return nil
+	}
+	return []string{fmt.Sprintf("Argo CD follows the branch %s, and %s is checked out", other.Name, other.CheckedOut)}
 }

@@ -30,7 +30,7 @@ type File struct{ Path, Text string }
 func Files(apps []App) (files []File) {
 	uses := map[string]int{}
 	for _, a := range apps {
-		for _, d := range oneObjectEach(a.Documents) {
+		for _, d := range OneObjectEach(a.Documents) {
 			stem := path.Join(a.Folder(), d.stem)
 			key := strings.ToLower(stem)
 			uses[key]++
@@ -55,8 +55,8 @@ func (a App) Folder() string {
 // definitionName matches the name of a CRD, in a text that is too large to parse.
 var definitionName = regexp.MustCompile(`(?m)^metadata:.*\n(?:[ #].*\n)*? {1,4}name: *["']?([\w.-]+)`)
 
-// oneObjectEach splits the documents that hold several CRDs.
-func oneObjectEach(documents []Document) (split []Document) {
+// OneObjectEach splits the documents that hold several CRDs.
+func OneObjectEach(documents []Document) (split []Document) {
 	for _, d := range documents {
 		if d.stem != "" {
 			split = append(split, d)

@@ -1,0 +1,39 @@
+package releases
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+)
+
+// Images holds the containers that an app has in a commit.
+type Images struct {
+	preview.NamedApp
+	Containers []promotion.Container
+	// Hide masks the app's secrets in a name or an image.
+	Hide func(string) string
+}
+
+// ImagesAt renders the app that APP@REV means, and returns its containers.
+func ImagesAt(ctx context.Context, apps *preview.Apps, name string, detector *secret.Detector) (*Images, error) {
+	app, err := apps.OneAtRevision(ctx, name)
+	if err != nil {
+		return nil, err
+	}
+	v := newVersion(app, app.Commit)
+	texts, err := v.objects(ctx)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %s", app.Title(), v.problem(ctx))
+	}
+	objects, err := manifest.Objects(group.Where(texts, func(text manifest.Text) bool { return !syncrisk.OnlyCRDs(text.Content) }))
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", app.Title(), err)
+	}
+	return &Images{NamedApp: app, Containers: containersOf(objects), Hide: newMasker(ctx, detector, v).name}, nil
+}
