@@ -54,7 +54,7 @@ func (e Entry) replacesImage() bool {
 // describe returns the entry of a commit that leads from one version to another, and reports whether the history lists it. The
 // earlier version is nil if there is none.
 func describe(ctx context.Context, detector *secret.Detector, commit filelog.Commit, earlier, later *version) (Entry, bool) {
-	if earlier != nil && earlier.node == later.node {
+	if earlier != nil && earlier.rendered == later.rendered {
 		return Entry{}, false
 	}
 	before, errBefore := earlier.objects(ctx)

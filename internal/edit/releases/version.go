@@ -23,21 +23,23 @@ import (
 
 // version is an app in one commit.
 type version struct {
-	// app is the app in this commit, or in a later one that has the same manifest of its Application.
+	// app is the app in this commit, or in the latest one for which all apps were found.
 	app    preview.NamedApp
 	commit string
-	node   *graph.Node
-	// manifestPaths holds what that manifest is made from.
-	manifestPaths []string
+	pair   *graph.Pair
+	// rendered is the node of the pair, or that of a later version with the same inputs.
+	rendered *graph.Node
+	// clusterPaths holds the files with the clusters of the app's owners.
+	clusterPaths []string
 }
 
 func newVersion(app preview.NamedApp, commit string) *version {
-	return &version{app: app, commit: commit, node: app.After, manifestPaths: outermost(app.ManifestPaths())}
+	return &version{app: app, commit: commit, pair: app.Pair, rendered: app.After, clusterPaths: app.ClusterPaths()}
 }
 
 // paths returns the files and folders in which a commit can change the app.
 func (v *version) paths() []string {
-	return outermost(slices.Concat(v.manifestPaths, v.node.SourcePaths()))
+	return outermost(slices.Concat(v.clusterPaths, v.pair.ManifestPaths(), v.pair.After.SourcePaths()))
 }
 
 // outermost returns the paths that are in no folder of the list, sorted.
@@ -47,22 +49,29 @@ func outermost(paths []string) []string {
 	return group.Where(slices.Sorted(maps.Keys(all)), func(name string) bool { return name == "." || !all.Covers(path.Dir(name)) })
 }
 
-// before returns the version before a commit that has made this one, or nil if the app starts there. Finding the apps of a commit
-// costs as much as the repository has, so it does that only if the Application may differ, or if the same one does not load.
+// before returns the version before a commit that has made this one, or nil if the app starts there. Finding all apps of a commit
+// costs as much as the repository has, so that is the last resort, as when the app's files have moved.
 func (v *version) before(ctx context.Context, log *filelog.Log, commit filelog.Commit) (*version, error) {
 	if len(commit.Parents) == 0 {
 		return nil, nil
 	}
 	parent := commit.Parents[0]
-	if !slices.ContainsFunc(v.manifestPaths, func(name string) bool { return !log.SameAt(commit.ID, parent, name) }) {
-		node, err := v.node.At(ctx, parent)
-		if err != nil {
-			return nil, err
-		}
-		if isLoaded(node) {
-			earlier := &version{app: v.app, commit: parent, node: node, manifestPaths: v.manifestPaths}
-			return earlier.reusing(v), nil
-		}
+	differs := func(name string) bool { return !log.SameAt(commit.ID, parent, name) }
+	var pair *graph.Pair
+	var err error
+	switch {
+	case slices.ContainsFunc(v.clusterPaths, differs):
+	case slices.ContainsFunc(outermost(v.pair.ManifestPaths()), differs):
+		pair, err = v.pair.DeclaredAt(ctx, parent)
+	default:
+		pair, err = v.pair.WithFilesAt(ctx, parent)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if pair != nil && isLoaded(pair.After) {
+		earlier := &version{app: v.app, commit: parent, pair: pair, rendered: pair.After, clusterPaths: v.clusterPaths}
+		return earlier.reusing(v), nil
 	}
 	app, exists, err := v.app.At(ctx, parent)
 	if err != nil || !exists {
@@ -80,8 +89,8 @@ func isLoaded(n *graph.Node) bool {
 
 // reusing gives the version the objects of a later one, if both have the same inputs. It returns the version.
 func (v *version) reusing(later *version) *version {
-	if v.node.HasInputsOf(later.node) {
-		v.node = later.node
+	if v.rendered.HasInputsOf(later.rendered) {
+		v.rendered = later.rendered
 	}
 	return v
 }
@@ -91,13 +100,13 @@ func (v *version) objects(ctx context.Context) ([]manifest.Text, error) {
 	if v == nil {
 		return nil, nil
 	}
-	return v.node.Objects(ctx)
+	return v.rendered.Objects(ctx)
 }
 
 // problem returns why the app does not render, without its secrets.
 func (v *version) problem(ctx context.Context) string {
 	app := v.app
-	app.Pair = &graph.Pair{After: v.node, Owner: v.app.Owner}
+	app.Pair = &graph.Pair{After: v.rendered, Owner: v.pair.Owner}
 	apps, err := preview.Export(ctx, output.Images, app)
 	if err != nil {
 		return err.Error()
@@ -118,9 +127,9 @@ func newMasker(ctx context.Context, detector *secret.Detector, versions ...*vers
 	for _, v := range group.Where(versions, func(v *version) bool { return v != nil }) {
 		texts, _ := v.objects(ctx) // The sources that render still have their Secrets.
 		data = append(data, marker.Data(texts)...)
-		trees = append(trees, v.node.Tree)
-		for _, in := range v.node.Inputs {
-			if release := rendered.NewRelease(v.node, in); release != nil {
+		trees = append(trees, v.rendered.Tree)
+		for _, in := range v.rendered.Inputs {
+			if release := rendered.NewRelease(v.rendered, in); release != nil {
 				trees = append(trees, release.Listed())
 			}
 		}

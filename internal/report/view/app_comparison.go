@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appdiff"
@@ -15,37 +16,81 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 )
 
-// longestCell is the length up to which the two values of a difference stand in a row of the table.
-const longestCell = 40
+const (
+	// longestCell is the length up to which the two values of a difference stand in a row of the table.
+	longestCell = 40
+	// screenOfDifferences is the number of lines after which the differences of the last topic are only counted.
+	screenOfDifferences = 36
+)
 
-// AppComparison shows what differs between two apps: first the fields, by topic, and then the objects that only one app has.
+// AppComparison shows what differs between two apps: first the fields, by topic, and then the objects that only one app has. Without
+// Wide, it shows a difference of several objects once, and counts those of the last topic that would not fit a screen.
 func (v View) AppComparison(c *appdiff.Comparison) *report.Report {
-	r := &report.Report{Verdict: comparisonVerdict(c)}
-	table := report.Table("", "OBJECT", "FIELD", c.App, c.Against).With(report.Heading, report.Key)
-	long := report.Group{Title: fmt.Sprintf("LONGER VALUES: - %s, + %s", c.App, c.Against)}
+	app, other := distinctParts(c.App, c.Against)
+	table := report.Table("", "OBJECT", "FIELD", app, other).With(report.Heading, report.Key)
+	long := report.Group{Title: fmt.Sprintf("LONGER VALUES: - %s, + %s", app, other)}
+	var notes report.Group
+	leftOut, isShortened := 0, false
 	for _, same := range v.sameDifferences(c.Differences) {
-		d := same[0]
-		objects := d.Object
-		if len(same) > 1 {
-			objects = fmt.Sprintf("%s and %d more", d.Object, len(same)-1)
+		isFull := len(table.Rows)+len(long.Diff) >= screenOfDifferences && !v.Wide
+		if isFull && same[0].Topic == appdiff.Other {
+			leftOut += len(same)
+			continue
 		}
-		own, other := v.comparedValues(d)
-		fitsRow := d.Lines == nil && len(own) <= longestCell && len(other) <= longestCell
-		switch {
-		case fitsRow || (d.Topic != appdiff.Other && d.Lines == nil):
-			table.Row(objects, v.comparedPath(d.Path), own, other)
-		case d.Lines != nil:
-			long.Diff = append(append(long.Diff, objects+" "+v.comparedPath(d.Path)), v.comparedLines(d.Lines)...)
-		default:
-			long.Diff = append(long.Diff, objects+" "+v.comparedPath(d.Path), "- "+own, "+ "+other)
-		}
+		isShortened = isShortened || len(same) > 1
+		v.addDifference(&table, &long, same)
 	}
-	r.Add(table, long, onlyIn(c.App, c.OnlyInApp), onlyIn(c.Against, c.OnlyInOther))
 	if len(c.Renamed) > 0 {
 		renamed := report.Distinct(c.Renamed, func(r appdiff.Rename) string { return r.App + " = " + path.Base(r.Other) })
-		r.Add(report.Group{Lines: []string{"Taken as the same: " + v.list(renamed) + "."}})
+		notes.Line("Taken as the same: %s.", v.list(renamed))
 	}
+	switch {
+	case leftOut > 0:
+		notes.Line("Not shown: %s. -o wide lists each field of each object.", finding.Count(leftOut, "further field"))
+	case isShortened:
+		notes.Line("-o wide lists each field of each object.")
+	}
+	r := &report.Report{Verdict: comparisonVerdict(c)}
+	r.Add(table, long, onlyIn(c.App, c.OnlyInApp), onlyIn(c.Against, c.OnlyInOther), notes)
 	return r
+}
+
+// distinctParts shortens two long names to the words in which they differ, such as dev and prod.
+func distinctParts(name, other string) (string, string) {
+	const long = 20
+	start := 0
+	for i := 0; i < min(len(name), len(other))-1 && name[i] == other[i]; i++ {
+		if strings.ContainsRune("-@/", rune(name[i])) {
+			start = i + 1
+		}
+	}
+	if max(len(name), len(other)) <= long {
+		return name, other
+	}
+	return name[start:], other[start:]
+}
+
+// addDifference adds a difference of one or several objects to the table, or else to the group of longer values.
+func (v View) addDifference(table, long *report.Group, same []appdiff.Difference) {
+	d := same[0]
+	objects, field := d.Object, v.comparedPath(d.Path)
+	if more := len(report.Distinct(same, func(d appdiff.Difference) string { return d.Object })) - 1; more > 0 {
+		objects = fmt.Sprintf("%s +%d", d.Object, more)
+	}
+	if slices.ContainsFunc(same, func(other appdiff.Difference) bool { return other.Path != d.Path }) {
+		field = generalPath(d.Path)
+	}
+	own, other := v.comparedValues(d)
+	fitsRow := len(own) <= longestCell && len(other) <= longestCell
+	switch {
+	case d.Lines != nil:
+		long.Diff = append(long.Diff, objects+" "+field)
+		long.Diff = append(long.Diff, v.comparedLines(d.Lines)...)
+	case fitsRow || d.Topic != appdiff.Other:
+		table.Row(objects, field, own, other)
+	default:
+		long.Diff = append(long.Diff, objects+" "+field, "- "+own, "+ "+other)
+	}
 }
 
 func comparisonVerdict(c *appdiff.Comparison) string {
@@ -64,14 +109,26 @@ func comparisonVerdict(c *appdiff.Comparison) string {
 	return apps + " differ in " + strings.Join(parts, ", and in ") + "."
 }
 
-// sameDifferences groups a difference that several objects have, such as a label. Wide keeps all apart, and so do the first topics.
+// sameDifferences groups the differences that have the same values in the same field, such as a label. Secrets stay apart, since
+// their masks say nothing about their values, and so do images.
 func (v View) sameDifferences(differences []appdiff.Difference) [][]appdiff.Difference {
 	return group.By(differences, func(d appdiff.Difference) string {
-		if !v.Wide && d.Topic == appdiff.Other && d.App != urlmask.Mask {
-			d.Object = ""
+		if !v.Wide && d.Topic != appdiff.Image && d.App != urlmask.Mask {
+			d.Object, d.Path = "", generalPath(d.Path)
 		}
 		return phrase.JSON(d)
 	})
+}
+
+// labelPath matches the path of a label, an annotation or an entry of a selector. Its group is the key, after a dot or in brackets.
+var labelPath = regexp.MustCompile(`\.(?:labels|annotations|matchLabels|selector)(\.[\w-]+|\["[^"]*"\])$`)
+
+// generalPath returns the path of a field without what differs between its objects: the name of a container, or the way to a label.
+func generalPath(fieldPath string) string {
+	if match := labelPath.FindStringSubmatch(fieldPath); match != nil {
+		return "metadata and selectors: " + strings.Trim(match[1], `.[]"`)
+	}
+	return podSpecs.ReplaceAllString(fieldPath, "")
 }
 
 // podSpecs matches the way from a workload to the spec of its pods, and the selector of a container after it.
@@ -98,6 +155,11 @@ func (v View) comparedValues(d appdiff.Difference) (own, other string) {
 		}
 		return own, other
 	}
+	return cutAroundDifference(own, other)
+}
+
+// cutAroundDifference shortens two long texts to a line, in which their first difference shows.
+func cutAroundDifference(own, other string) (string, string) {
 	const longest, around = 76, 20
 	same := 0
 	for same < min(len(own), len(other)) && own[same] == other[same] {
