@@ -26,6 +26,8 @@ type Comparison struct {
 	// OnlyInApp and OnlyInOther hold the KIND/NAME of each object without a partner.
 	OnlyInApp   []string `json:"onlyInApp,omitempty"`
 	OnlyInOther []string `json:"onlyInOther,omitempty"`
+	// Random counts the fields of paired objects that get another value in each render. They are not compared.
+	Random int `json:"random,omitempty"`
 	// Renamed holds the namespaces and the names that count as equal.
 	Renamed []Rename `json:"renamed,omitempty"`
 	// Caveats holds what the objects rest on, although git does not show it.
@@ -94,6 +96,7 @@ func compare(app, other side) *Comparison {
 	names := newRenames(app, other, p)
 	for _, pair := range p.pairs {
 		c.Differences = append(c.Differences, differencesOf(pair, names)...)
+		c.Random += len(group.Where(pair.app.standIns, func(path string) bool { return slices.Contains(pair.other.standIns, path) }))
 	}
 	slices.SortStableFunc(c.Differences, func(a, b Difference) int { return a.Topic.rank() - b.Topic.rank() })
 	c.Renamed = p.renamed()

@@ -112,7 +112,8 @@ func differencesOf(p pair, names renames) []Difference {
 
 func (c *comparer) compare(path treediff.Path, app, other field) {
 	switch {
-	case values.Equal(app.plain, other.plain), c.isLeftOut(path, app, other):
+	case values.Equal(app.plain, other.plain), isLeftOut(path, app, other):
+	case c.app.isRandom(app) && c.other.isRandom(other):
 	case isOrLacks[map[string]any](app, other) && isOrLacks[map[string]any](other, app):
 		c.compareMaps(path, app, other)
 	case isOrLacks[[]any](app, other) && isOrLacks[[]any](other, app):
@@ -141,8 +142,8 @@ var (
 	checksum    = regexp.MustCompile(`^[0-9a-f]{32,}$`)
 )
 
-// isLeftOut reports whether a field says which object this is, is random, or has a checksum in both apps.
-func (c *comparer) isLeftOut(path treediff.Path, app, other field) bool {
+// isLeftOut reports whether a field says which object this is, or has a checksum in both apps.
+func isLeftOut(path treediff.Path, app, other field) bool {
 	keys := keysOf(path)
 	text, _ := app.plain.(string)
 	otherText, _ := other.plain.(string)
@@ -152,7 +153,7 @@ func (c *comparer) isLeftOut(path treediff.Path, app, other field) bool {
 	case slices.Contains(keys, "annotations") && checksumKey.MatchString(keys[len(keys)-1]):
 		return checksum.MatchString(text) && checksum.MatchString(otherText)
 	}
-	return slices.Contains(c.app.standIns, app.at.String()) && slices.Contains(c.other.standIns, other.at.String())
+	return false
 }
 
 // areSameScalars reports whether two values differ only in the names of the apps, or are one quantity in two spellings.

@@ -38,7 +38,11 @@ func pairObjects(app, other side) *pairing {
 
 // plainIDs returns the group and the kind of each object, with its name without affix and hash.
 func (s side) plainIDs(other side) map[*object]manifest.ID {
+	ofOther := slices.Concat(other.affixNames(), other.releases)
 	affix := promotion.AffixOf(s.name, s.affixNames(), other.affixNames())
+	for _, release := range s.releases { // A chart can put its release into only some names.
+		affix = append(affix, promotion.AffixOf("", []string{release}, ofOther)...)
+	}
 	ids := map[*object]manifest.ID{}
 	for _, o := range s.objects {
 		name := affix.Without(workload.WithoutHash(o.id))

@@ -125,3 +125,16 @@ func (o *object) namespace() field {
 	}
 	return field{plain: o.id.Namespace, shown: o.id.Namespace}
 }
+
+// isRandom reports whether a field of the object gets another value in each render. The stand-ins name a Secret's entries as the
+// API server stores them.
+func (o *object) isRandom(f field) bool {
+	if len(o.standIns) == 0 || f.plain == nil {
+		return false
+	}
+	at := slices.Clone(f.at)
+	if len(at) > 0 && at[0].Key == "stringData" {
+		at[0].Key = "data"
+	}
+	return slices.Contains(o.standIns, at.String())
+}

@@ -30,7 +30,6 @@ func app(name, words string) promotion.App {
 //nolint:dupword // Each container has one word of the result.
 func TestPairs(t *testing.T) {
 	digest := "@sha256:" + strings.Repeat("a", 64)
-	// want has a word for each target: its promoted image, "alone", "same", "uncertain", or "digest" if it needs one.
 	for name, tc := range map[string]struct{ targets, sources, want string }{
 		"the same names":                {"web/a=app:1 web/b=app:1", "web/b=app:3 web/a=app:2", "app:2 app:3"},
 		"a prefix":                      {"web/a=app:1 job/a=app:1", "blue-job/a=app:3 blue-web/a=app:2", "app:2 app:3"},
@@ -64,22 +63,42 @@ func TestPairs(t *testing.T) {
 		},
 		"a target without a tag": {"web/a=registry.test:5000/app", "web/a=app:2", "registry.test:5000/app:2"},
 	} {
-		var got []string
-		for _, pair := range promotion.Pairs(app("shop-prod", tc.targets), app("shop-dev", tc.sources)) {
-			switch {
-			case pair.Partners == nil:
-				got = append(got, "alone")
-			case pair.Uncertainty != "":
-				got = append(got, "uncertain")
-			case !pair.Differs():
-				got = append(got, "same")
-			case pair.NeedsDigest():
-				got = append(got, "digest")
-			default:
-				got = append(got, pair.Promoted().String())
-			}
+		fixture.Same(t, name, results(promotion.Pairs(app("shop-prod", tc.targets), app("shop-dev", tc.sources))), tc.want)
+	}
+}
+
+// results returns a word for each pair: its promoted image, "alone", "same", "uncertain", or "digest" if it needs one.
+func results(pairs []promotion.Pair) string {
+	var words []string
+	for _, pair := range pairs {
+		switch {
+		case pair.Partners == nil:
+			words = append(words, "alone")
+		case pair.Uncertainty != "":
+			words = append(words, "uncertain")
+		case !pair.Differs():
+			words = append(words, "same")
+		case pair.NeedsDigest():
+			words = append(words, "digest")
+		default:
+			words = append(words, pair.Promoted().String())
 		}
-		fixture.Same(t, name, strings.Join(got, " "), tc.want)
+	}
+	return strings.Join(words, " ")
+}
+
+func TestPairsWithPast(t *testing.T) {
+	digest := "@sha256:" + strings.Repeat("a", 64)
+	for name, tc := range map[string]struct{ today, earlier, want string }{
+		"a newer workload of the same image": {"web/a=app:2 mail/a=app:2", "web/a=app:1", "app:1 alone"},
+		"another image":                      {"db/a=valkey:8", "db/a=redis:8", "redis:8"},
+		"a digest that was added since":      {"web/a=app:2" + digest, "web/a=app:1", "app:1"},
+		"only a digest was added":            {"web/a=app:1" + digest, "web/a=app:1", "same"},
+		"a tag that can move":                {"web/a=app:2", "web/a=app:latest", "digest"},
+		"a prefix that was added since":      {"prod-web/a=app:2", "web/a=app:1", "app:1"},
+		"a copy beside the old workload":     {"web/a=app:2 prod-web/a=app:2", "web/a=app:1", "app:1 alone"},
+	} {
+		fixture.Same(t, name, results(promotion.PairsWithPast(app("prod", tc.today), app("prod", tc.earlier))), tc.want)
 	}
 }
 

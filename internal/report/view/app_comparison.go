@@ -44,6 +44,9 @@ func (v View) AppComparison(c *appdiff.Comparison) *report.Report {
 		renamed := report.Distinct(c.Renamed, func(r appdiff.Rename) string { return r.App + " = " + path.Base(r.Other) })
 		notes.Line("Taken as the same: %s.", v.list(renamed))
 	}
+	if c.Random > 0 {
+		notes.Line("Not compared: %s.", finding.Count(c.Random, "random value"))
+	}
 	switch {
 	case leftOut > 0:
 		notes.Line("Not shown: %s. -o wide lists each field of each object.", finding.Count(leftOut, "further field"))
