@@ -81,6 +81,9 @@ func (o *valuesOptions) stepsToNameFile(edits *appedit.Edits) (steps []finding.A
 	if len(places) == 0 && len(unplaced) > 0 && len(edits.Apps) > 1 {
 		return []finding.Advice{finding.Prose("edit " + unplaced[0].App + " apart from the other apps, since no one file takes all their edits")}
 	}
+	if len(places) == 0 && len(unplaced) > 0 {
+		return stepsToEditSet(unplaced[0].NoPlace.Places)
+	}
 	for _, place := range places {
 		purpose := "if no app outside git reads the file"
 		switch {
@@ -88,6 +91,8 @@ func (o *valuesOptions) stepsToNameFile(edits *appedit.Edits) (steps []finding.A
 			purpose = "to change the Application, and then apply it by hand"
 		case place.UnknownAppsOf != "":
 			purpose = "to change the app on all clusters"
+		case place.IsShared() && place.IsOfSet():
+			purpose = "to change the " + finding.Count(len(place.Apps), "app") + " that get the value"
 		case place.IsShared():
 			purpose = "to change the " + finding.Count(len(place.Apps), "app") + " that read the file"
 		case place.IsMissing():
@@ -96,6 +101,16 @@ func (o *valuesOptions) stepsToNameFile(edits *appedit.Edits) (steps []finding.A
 		steps = append(steps, finding.Prose(purpose+", ")+o.runWithFile(place.File, edits))
 	}
 	return steps
+}
+
+// stepsToEditSet returns the advice for an edit that only an ApplicationSet could take. It returns nil if no place is in a set.
+func stepsToEditSet(places []argoapps.Place) []finding.Advice {
+	i := slices.IndexFunc(places, argoapps.Place.IsOfSet)
+	if i < 0 {
+		return nil
+	}
+	step := finding.Prose("edit " + places[i].File + " by hand, and then see what changes with ")
+	return []finding.Advice{step + finding.Command("kubectl apl diff", "--base", "HEAD")}
 }
 
 // runWithFile returns the advice to run the same command with --file. It spells out the command, unless that would show a secret.

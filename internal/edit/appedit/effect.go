@@ -184,9 +184,17 @@ func (e *Edits) holdsInlineValues(o result.Object) bool {
 	return e.isEditedApplication(o) && len(o.Risks) == 0
 }
 
+// isEditedApplication reports whether a changed object is the Application of an edited app, or the ApplicationSet that generates it.
 func (e *Edits) isEditedApplication(o result.Object) bool {
 	isEdited := func(edited *EditResult) bool {
-		return edited.before.Argo != nil && edited.before.Argo.Pair.After.Name == o.Name
+		if edited.before.Argo == nil {
+			return false
+		}
+		pair := edited.before.Argo.Pair
+		if o.Kind == argocd.Kind {
+			return pair.After.Name == o.Name
+		}
+		return pair.HasSetAsOwner() && pair.Owner.After.Tree["kind"] == o.Kind && pair.Owner.After.Name == o.Name
 	}
-	return o.Kind == argocd.Kind && o.Change == manifest.Changed && slices.ContainsFunc(e.Apps, isEdited)
+	return o.Change == manifest.Changed && slices.ContainsFunc(e.Apps, isEdited)
 }

@@ -243,7 +243,8 @@ func checkPlaced(wanted App, placed argoapps.Edit, changes []argoapps.Change) er
 		mayDiffer := placed.HasFollowers || phrase.JSON(old) == phrase.JSON(value)
 		wantedValue, _ := values.Lookup(want, key)
 		isRemoved := values.IsEmpty(value) && values.IsEmpty(wantedValue) // A deleted line does for a null.
-		if (!isChanged && mayDiffer) || isRemoved {
+		isRetyped := slices.ContainsFunc(placed.Retyped, key.HasPrefix) && fmt.Sprint(value) == fmt.Sprint(wantedValue)
+		if (!isChanged && mayDiffer) || isRemoved || isRetyped {
 			continue
 		}
 		file, _ := placed.Locate(key)

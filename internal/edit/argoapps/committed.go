@@ -51,7 +51,7 @@ func (x *Index) committedPlaces(in Input) map[string][]byte {
 			}
 			inHead, isCommitted, errHead := in.Committed(place.File)
 			onDisk, errDisk := in.Read(place.File)
-			hasValues := a.IsChart() && !a.HasTemplate(place.File)
+			hasValues := a.IsChart() && !a.HasTemplate(place.File) && place.kind != generatorValue
 			isValueFile := hasValues && place.kind == valueFile
 			mayBeCreated := isValueFile && (a.Input.IgnoresMissingValueFiles || in.File != "")
 			switch {
@@ -70,8 +70,11 @@ func (a *App) uncommittedPlaces(named string) (places []Place) {
 	if isUncommitted(named) && a.HasTemplate(named) {
 		return []Place{{File: named, Obstacle: a.ObstacleOfTemplate(named)}}
 	}
+	for _, file := range group.Where(a.GeneratorFiles(), isUncommitted) {
+		places = append(places, a.placeOfGenerator(file))
+	}
 	if a.IsChart() {
-		return group.Where(a.places(a.inWorkTree()), func(p Place) bool { return isUncommitted(p.File) })
+		return append(places, group.Where(a.places(a.inWorkTree()), func(p Place) bool { return isUncommitted(p.File) })...)
 	}
 	for _, file := range group.Where(a.Files(), isUncommitted) {
 		places = append(places, a.PlaceOf(file))

@@ -56,9 +56,11 @@ type Edit struct {
 	*Stack
 	// Notes holds sentences about what the changes do besides.
 	Notes []string
-	// HasFollowers is true if further keys have changed, because they share an anchor with an edited one.
+	// HasFollowers is true if further keys have changed, because they share an anchor or a generator's value with an edited one.
 	HasFollowers bool
-	Overrides    Overrides
+	// Retyped holds the keys that the template of an ApplicationSet makes a number in place of a string, or the reverse.
+	Retyped   []values.Path
+	Overrides Overrides
 }
 
 // editor collects the texts of the files that an edit of a stack changes.
@@ -66,7 +68,10 @@ type editor struct {
 	*Stack
 	scope Scope
 	// changes holds what each layer is to get, by the layer's index.
-	changes      map[int][]Change
+	changes map[int][]Change
+	// generated is the stack with the edits of generators, which are made at once.
+	generated    *Stack
+	retyped      []values.Path
 	notes        []string
 	hasFollowers bool
 	// sources has an entry for each changed key that a layer sets. The defaults of a chart's own templates do not count.
@@ -79,8 +84,8 @@ func (s *Stack) newEditor(scope Scope) (*editor, error) {
 		return nil, doubt
 	}
 	hasFile := func(l Layer) bool { return l.Place.File == named }
-	if named == "" || slices.ContainsFunc(s.Layers, hasFile) {
-		return &editor{Stack: s, scope: scope, changes: map[int][]Change{}}, nil
+	if named == "" || slices.ContainsFunc(s.Layers, hasFile) || slices.Contains(s.App.GeneratorFiles(), named) {
+		return s.editorFor(scope), nil
 	}
 	var files []string
 	for _, place := range s.layerPlaces() {
@@ -94,6 +99,10 @@ func (s *Stack) newEditor(scope Scope) (*editor, error) {
 	return nil, fmt.Errorf("--file %s is not a value file of %s; name one of %s", named, s.App.Name, phrase.List(files, maxNamed))
 }
 
+func (s *Stack) editorFor(scope Scope) *editor {
+	return &editor{Stack: s, generated: s, scope: scope, changes: map[int][]Change{}}
+}
+
 // Set returns the stack with each change written to the layer that takes it. If the user has named a file, only its layers
 // take changes, even if other apps read it. The error is a NoPlaceError if a change has no such layer.
 func (s *Stack) Set(ctx context.Context, changes []Change, scope Scope) (Edit, error) {
@@ -102,11 +111,7 @@ func (s *Stack) Set(ctx context.Context, changes []Change, scope Scope) (Edit, e
 		return Edit{}, err
 	}
 	for _, c := range changes {
-		place := e.set
-		if treediff.IsAbsent(c.Value) {
-			place = e.remove
-		}
-		if err := place(c); err != nil {
+		if err := e.set(ctx, c); err != nil {
 			return Edit{}, err
 		}
 	}
@@ -114,8 +119,15 @@ func (s *Stack) Set(ctx context.Context, changes []Change, scope Scope) (Edit, e
 }
 
 // FileToName returns the file that --file has to name for a change, or "" if the app's own files take the change. It reports
-// false if no file can take it.
-func (s *Stack) FileToName(c Change) (file string, hasPlace bool) {
+// false if no file can take it. The generator is the result of GeneratorOf for the key.
+func (s *Stack) FileToName(c Change, generator *Place) (file string, hasPlace bool) {
+	switch {
+	case generator == nil:
+	case Scope{}.mayWrite(*generator):
+		return "", true
+	case generator.CanBeNamed():
+		return generator.File, true
+	}
 	e := &editor{Stack: s}
 	chosen, highest, err := e.choose(c, len(e.Layers))
 	if err == nil && chosen >= 0 {
@@ -156,7 +168,7 @@ func (s *Stack) Unset(ctx context.Context, keys []values.Path, scope Scope) (Edi
 // RemoveFromChart returns the stack without some keys in the chart's values.yaml, as far as they are the app's overrides. A
 // null in a later layer need not do, because Helm can pass that on to a dependency. Call CheckRemoval before writing the result.
 func (s *Stack) RemoveFromChart(ctx context.Context, keys []values.Path, scope Scope) (Edit, error) {
-	e := &editor{Stack: s, scope: scope, changes: map[int][]Change{}}
+	e := s.editorFor(scope)
 	lowest := s.Layers[0]
 	for _, key := range keys {
 		_, isSet := values.Lookup(lowest.Values, key)
@@ -195,11 +207,16 @@ func (s *Stack) holdsDefaults(layer Layer) bool {
 }
 
 // set gives a change to the layer that takes it.
-func (e *editor) set(c Change) error {
+func (e *editor) set(ctx context.Context, c Change) error {
+	if treediff.IsAbsent(c.Value) {
+		return e.remove(c)
+	}
 	chosen, highest, err := e.choose(c, len(e.Layers))
 	switch {
 	case err != nil:
 		return err
+	case chosen < 0 && highest >= 0 && e.Layers[highest].Place.isTemplate:
+		return e.setInGenerator(ctx, c, highest)
 	case chosen < 0:
 		return e.noPlace(c.Key, highest)
 	}
@@ -313,11 +330,11 @@ func (s *Stack) layerPlaces() (places []Place) {
 
 // apply edits the texts of the layers that get changes, and loads the app from them.
 func (e *editor) apply(ctx context.Context) (Edit, error) {
-	if len(e.changes) == 0 {
+	if len(e.changes) == 0 && e.generated == e.Stack {
 		return Edit{Stack: e.Stack}, nil
 	}
 	texts := map[string][]byte{}
-	maps.Copy(texts, e.Edited)
+	maps.Copy(texts, e.generated.Edited)
 	for _, i := range slices.Sorted(maps.Keys(e.changes)) {
 		place := e.placeToWrite(i)
 		text, isEdited := texts[place.File]
@@ -335,7 +352,7 @@ func (e *editor) apply(ctx context.Context) (Edit, error) {
 	}
 	edited, err := e.WithFiles(ctx, texts)
 	overrides := e.scope.overridesOf(e.sources, e.placeIn)
-	return Edit{Stack: edited, Notes: e.notes, HasFollowers: e.hasFollowers, Overrides: overrides}, err
+	return Edit{Stack: edited, Notes: e.notes, HasFollowers: e.hasFollowers, Retyped: e.retyped, Overrides: overrides}, err
 }
 
 // placeIn returns the place of the first layer that a file has. The file must be that of a layer.

@@ -33,6 +33,7 @@ func (a *App) Files() []string {
 // Lines returns the input of a search in the app's files, some of which may be edited. It has no Access.
 func (a *App) Lines(ctx context.Context, edited linesearch.Texts) (linesearch.App, error) {
 	lines, err := rendered.Lines(ctx, a.Pair.After, a.Input, a.Text, edited)
+	lines.Generator = a.linesGenerator(edited, Scope{})
 	return lines, a.withoutSecrets(err)
 }
 
@@ -59,6 +60,7 @@ func (a *App) LinesToEdit(ctx context.Context, edited linesearch.Texts, scope Sc
 	}
 	exists := lines.Exists
 	lines.Exists = func(file string) bool { return exists(file) && !a.isLeftOverPatch(file) }
+	lines.Generator = a.linesGenerator(edited, scope)
 	lines.Access = func(file string) linesearch.Access { return scope.access(a.PlaceOf(file)) }
 	lines.HasRemoteBase = lines.HasRemoteBase || slices.ContainsFunc(a.Kustomized, (*App).IsChartOfBase)
 	if lines.Kustomization != "" && a.wouldNotDeploy(a.PlaceOf(lines.Kustomization), scope) {

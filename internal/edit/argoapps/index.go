@@ -195,7 +195,7 @@ func (a *App) Namespace() string {
 	return kubefields.NestedString(a.Pair.After.Destination(), "namespace")
 }
 
-// Inputs returns the files and folders of this repo that the app is made from, those of its owners' manifests too.
+// Inputs returns the files and folders of this repo that the app is made from, those of its owners' manifests and generators too.
 func (a *App) Inputs() (paths []string) {
 	if a.Input != nil {
 		paths = slices.Clone(a.Input.Reads.Paths)
@@ -204,6 +204,7 @@ func (a *App) Inputs() (paths []string) {
 		if written, _ := p.After.Written(); written != nil {
 			paths = append(paths, p.After.File)
 		}
+		paths = append(paths, p.After.GeneratorFiles()...)
 	}
 	slices.Sort(paths)
 	return slices.Compact(paths)
@@ -211,6 +212,9 @@ func (a *App) Inputs() (paths []string) {
 
 // Uncommitted returns the files among the app's Inputs that differ from HEAD.
 func (a *App) Uncommitted() []string {
+	if len(a.index.uncommitted) == 0 {
+		return nil
+	}
 	inputs := changeset.Paths{}
 	inputs.Add(a.Inputs()...)
 	return group.Where(a.index.uncommitted, inputs.Covers)

@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -22,6 +23,8 @@ type Place struct {
 	File string `json:"file"`
 	// Field is the field of the Application's Helm options, or "" for a file of values.
 	Field string `json:"field,omitempty"`
+	// Line is that of a value in the generator of an ApplicationSet, or 0 for any other place.
+	Line int `json:"line,omitempty"`
 	// Apps holds all apps that read the place.
 	Apps []string `json:"apps"`
 	// UnknownAppsOf names an ApplicationSet whose apps for the clusters that git does not show read the place too.
@@ -39,6 +42,8 @@ type Place struct {
 	hasOtherKnownReader bool
 	// isNew is true for an optional value file that does not exist yet.
 	isNew bool
+	// isTemplate is true for a field that the template of an ApplicationSet makes.
+	isTemplate bool
 }
 
 // placeKind is the rank of a place for a key that no layer sets yet. The lowest takes the edit.
@@ -52,6 +57,8 @@ const (
 	newValuesObject
 	// parameters only takes the keys that it has.
 	parameters
+	// generatorValue is a scalar in the generator of an ApplicationSet. It is no layer, and only takes the keys that it reaches.
+	generatorValue
 )
 
 // The obstacles that callers tell apart.
@@ -63,10 +70,10 @@ const (
 	isElsewhere    = "it is in another repository or revision, or behind a symbolic link"
 )
 
-// String returns the file, with the field if there is one.
+// String returns the file, with the field or the line if there is one.
 func (p Place) String() string {
 	if p.Field == "" {
-		return p.File
+		return finding.Finding{File: p.File, Line: p.Line}.Place()
 	}
 	return render.FieldName(p.Field) + " in " + p.File
 }
@@ -93,6 +100,9 @@ func (p Place) IsPlainText() bool { return p.Obstacle != isEncrypted && p.Obstac
 
 // CanBeNamed reports whether --file lets the place take an edit.
 func (p Place) CanBeNamed() bool { return p.Obstacle == "" || p.IsMissing() || p.IsUnapplied() }
+
+// IsOfSet reports whether the place is in the template or in a generator of an ApplicationSet.
+func (p Place) IsOfSet() bool { return p.isTemplate || p.kind == generatorValue }
 
 // IsMissing reports whether the place is a file that does not exist, and that --file can create.
 func (p Place) IsMissing() bool { return p.Obstacle == isMissing }
@@ -221,8 +231,10 @@ func (a *App) placeOfField(field string, kind placeKind) Place {
 		place.Obstacle = isOverrideFile
 	case a.Pair.StandsFor != nil:
 		place.Obstacle = "it is the template of the ApplicationSet " + a.Pair.StandsFor.Name()
+		place.isTemplate = true
 	case a.Pair.HasSetAsOwner():
 		place.Obstacle = "it is the template of the ApplicationSet " + a.Pair.Owner.Name()
+		place.isTemplate = true
 		place.setReaders(a.withSiblings())
 	case written == nil && a.Pair.Owner != nil:
 		place.Obstacle = a.Pair.Owner.Name() + " generates the Application"

@@ -179,6 +179,8 @@ func (s *Stack) Locate(key values.Path) (file string, line int) {
 func (s *Stack) WhyOtherValue(key values.Path) string {
 	i := s.highestThatSets(key)
 	switch {
+	case i >= 0 && s.Layers[i].Place.isTemplate:
+		return "the ApplicationSet makes it from the same value of its generator as another key"
 	case i >= 0 && s.Layers[i].Place.kind == parameters:
 		return "Argo CD takes a $ in a parameter for a variable, and Helm parses the rest"
 	case s.chart.Kustomization != "":

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
@@ -45,7 +46,9 @@ func (a *appChange) searchLines(ctx context.Context, wanted []wantedObject, shar
 	if err != nil {
 		return fmt.Errorf("%s: %w", a.Name, err)
 	}
-	if named := a.repo.File; named != "" && lines.Files[named] == nil && named != lines.Application.File {
+	named := a.repo.File
+	hasOptions := named == lines.Application.File || slices.Contains(a.Argo.GeneratorFiles(), named)
+	if named != "" && lines.Files[named] == nil && !hasOptions {
 		return fmt.Errorf("--file %s is not a file of %s; name one of %s", named, a.Name, phrase.List(a.Argo.Files(), maxKeysRead))
 	}
 	for _, w := range wanted {
@@ -71,7 +74,7 @@ func (a *appChange) searchLines(ctx context.Context, wanted []wantedObject, shar
 		for _, miss := range group.Where(result.Misses, func(miss linesearch.Miss) bool { return miss.Object == w.Object.ID }) {
 			field := w.missed(miss.Field, mask.HideInSentence(a.files.Secrets, a.whyNoLine(miss)))
 			if miss.Blocked != nil {
-				field.Nameable = group.Where([]argoapps.Place{a.Argo.PlaceOf(miss.Blocked.File)}, argoapps.Place.CanBeNamed)
+				field.Nameable = group.Where([]argoapps.Place{a.blockedPlace(miss)}, argoapps.Place.CanBeNamed)
 			}
 			a.outcome.Missed = append(a.outcome.Missed, field)
 			missed = append(missed, miss.Field)
@@ -112,9 +115,9 @@ func (a *appChange) whyNoLine(miss linesearch.Miss) string {
 	switch {
 	case miss.Blocked != nil && miss.OverlayErr != nil:
 		cause, _, _ := strings.Cut(miss.OverlayErr.Error(), ";")
-		return fmt.Sprintf("in the overlay, %s. %s", cause, a.whyNotWritten(miss.Blocked.File, miss.Blocked.Line))
+		return fmt.Sprintf("in the overlay, %s. %s", cause, a.whyNotWritten(miss))
 	case miss.Blocked != nil:
-		return a.whyNotWritten(miss.Blocked.File, miss.Blocked.Line)
+		return a.whyNotWritten(miss)
 	case miss.OverlayErr != nil:
 		return miss.OverlayErr.Error()
 	case errors.Is(miss.Err, linesearch.ErrStopped):
@@ -125,19 +128,29 @@ func (a *appChange) whyNoLine(miss linesearch.Miss) string {
 	return fmt.Sprintf("no line of %s gives it this value; %s, so edit that by hand", a.Argo.Source(), a.Argo.WhyNoLine())
 }
 
-// whyNotWritten says why the edit does not go to the line that sets the field. The line is 0 if the file would get
-// a new entry.
-func (a *appChange) whyNotWritten(file string, line int) string {
+// blockedPlace returns the Blocked place of a miss with its readers.
+func (a *appChange) blockedPlace(miss linesearch.Miss) argoapps.Place {
+	if inGenerator, isGenerated := errors.AsType[argoapps.NoPlaceError](miss.Err); isGenerated {
+		return *inGenerator.Decides
+	}
+	return a.Argo.PlaceOf(miss.Blocked.File)
+}
+
+// whyNotWritten says why the edit does not go to the Blocked place of a miss. Its line is 0 if the file would get a new entry.
+func (a *appChange) whyNotWritten(miss linesearch.Miss) string {
+	file, line := miss.Blocked.File, miss.Blocked.Line
 	sets := fmt.Sprintf("%s:%d sets this", file, line)
 	if line == 0 {
 		sets = file + " would set this"
 	}
-	place := a.Argo.PlaceOf(file)
+	place := a.blockedPlace(miss)
 	readers := phrase.List(place.Apps, maxKeysRead)
 	if len(place.Apps) == 2 {
 		readers = "both " + place.Apps[0] + " and " + place.Apps[1]
 	}
 	switch {
+	case place.Obstacle != "" && place.IsOfSet():
+		return sets + ", but " + place.Obstacle + "; edit the file by hand"
 	case place.Obstacle != "":
 		return sets + ", but " + place.Obstacle
 	case a.repo.File != "":

@@ -126,7 +126,7 @@ func (t Target) why(ctx context.Context, field treediff.Path) (*FieldOrigin, err
 	past := t.app.repo.Past(ctx, t.app.repo, t.app.App, hidden.Text)
 	d := keyDescriber{Target: t, maskedObject: masked, effectiveValues: searcher.Effective, valuesReport: report, hidden: hidden, past: past}
 	result.Field = hidden.Path(field)
-	result.Keys = d.describeAll(traced.Sources)
+	result.Keys = d.describeAll(ctx, traced.Sources)
 	result.Incomplete = !traced.IsComplete
 	result.Place = t.app.describePlace(traced.Place)
 	if traced.Place.IsConstant {

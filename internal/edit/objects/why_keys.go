@@ -1,6 +1,7 @@
 package objects
 
 import (
+	"context"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
@@ -28,14 +29,14 @@ type keyDescriber struct {
 }
 
 // describeAll returns each key once, with all the fields that it reaches.
-func (d keyDescriber) describeAll(sources []keysearch.Source) []FieldKey {
+func (d keyDescriber) describeAll(ctx context.Context, sources []keysearch.Source) []FieldKey {
 	keys := []FieldKey{}
 	for _, source := range sources {
 		name := d.hidden.Path(source.Key)
 		i := slices.IndexFunc(keys, func(k FieldKey) bool { return k.Key == name })
 		if i < 0 {
 			i = len(keys)
-			keys = append(keys, d.describe(source))
+			keys = append(keys, d.describe(ctx, source))
 		}
 		if source.IsSet {
 			keys[i].Value = d.shownValue(source, keys[i].Value)
@@ -52,10 +53,12 @@ func (d keyDescriber) describeAll(sources []keysearch.Source) []FieldKey {
 
 // describe returns the source's key with the command that changes it. If a values file has the key, the result also has
 // the value, the file and, if the history is known, the last commit.
-func (d keyDescriber) describe(source keysearch.Source) FieldKey {
+func (d keyDescriber) describe(ctx context.Context, source keysearch.Source) FieldKey {
 	key := FieldKey{Key: d.hidden.Path(source.Key), Set: source.IsSet, Command: d.commandFor(source)}
+	var generator *argoapps.Place
 	if stack := d.app.Stack(); stack != nil {
-		file, hasPlace := stack.FileToName(argoapps.Change{Key: itempath.Key(source.Key), Value: source.Takes})
+		generator = stack.GeneratorOf(ctx, d.plainPath(source.Key))
+		file, hasPlace := stack.FileToName(argoapps.Change{Key: itempath.Key(source.Key), Value: source.Takes}, generator)
 		key.NeedsFile = file != ""
 		if key.NeedsFile {
 			key.Command = key.Command.With("--file", file)
@@ -68,6 +71,11 @@ func (d keyDescriber) describe(source keysearch.Source) FieldKey {
 	listed.Below(d.effectivePath(source.Key))
 	if len(listed.Values) == 0 {
 		return key
+	}
+	if generator != nil {
+		listed.Values = slices.Clone(listed.Values)
+		listed.Values[0].Origin.File = generator.File
+		listed.Values[0].Origin.Line = generator.Line
 	}
 	key.Value = listed.Values[0].Value
 	key.Origin = &listed.Values[0].Origin

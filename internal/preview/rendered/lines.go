@@ -71,6 +71,11 @@ func Lines(ctx context.Context, n *graph.Node, in *graph.Input, read func(string
 			a.Kustomization = file
 		}
 	}
+	for _, file := range n.GeneratedFrom() {
+		if edited[file] != nil {
+			earlier[file] = edited[file]
+		}
+	}
 	for file := range edited {
 		if len(earlier) > 0 && !a.Exists(file) { // An edited kustomization can list a new patch.
 			a.Files[file], _ = textOf(file) // It reads nothing.

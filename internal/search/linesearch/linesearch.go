@@ -39,6 +39,8 @@ type App struct {
 	Kustomization string
 	// Application takes the entries in images and replicas if the Kustomization is shared. It can be empty.
 	Application Application
+	// Generator edits the values that an ApplicationSet puts into the app's options for Kustomize. It can be nil.
+	Generator Generator
 	// HasRemoteBase is true if some of the objects come from files that are not among the Files.
 	HasRemoteBase bool
 	// Access says whether a file may be edited, and Exists whether the repository has it without any edit. Only Find calls them.
@@ -109,7 +111,7 @@ type Miss struct {
 	// Blocked is a place that would give the field its value, but whose file may not be edited. It can be nil. Its line
 	// is 0 if the edit would add an entry to the file.
 	Blocked *Place
-	// Err says why the likeliest place could not be edited, or is ErrStopped. It can be nil.
+	// Err says why the likeliest place could not be edited, or is ErrStopped or the error of GeneratorEdit.Check. It can be nil.
 	Err error
 	// OverlayErr says why the overlay cannot take the field either. It can be nil.
 	OverlayErr error

@@ -18,7 +18,7 @@ import (
 type candidate struct {
 	// places holds the values that it writes. The first is the one that a report names.
 	places []place
-	// created holds the file of a new patch.
+	// created holds the file of a new patch, or that of a GeneratorEdit.
 	created Texts
 	copied  []CopiedList
 	// err says why the candidate cannot be written.
@@ -82,6 +82,9 @@ func (s state) reach(ctx context.Context, want keysearch.Want, c treediff.Change
 	edited, option := a.whereItIsSet(ctx)
 	if edited != nil && !a.isLastResort(option) {
 		return edited.withSource(option, false), nil
+	}
+	if next, miss, isGenerated := a.reachInGenerator(ctx); isGenerated {
+		return next, miss
 	}
 	if overridden := a.inOverlay(ctx, option); overridden != nil {
 		return overridden.withSource(option, true), nil

@@ -41,16 +41,11 @@ func (a App) Trace(ctx context.Context, id manifest.ID, field treediff.Path) Ori
 		return slices.ContainsFunc(origin.Places, func(other Place) bool { return other.File == p.File && other.Line == p.Line })
 	}
 	for _, p := range probesFor(field, treediff.At(o.Tree, field)) {
-		candidates := group.Where(s.candidatesFor(o, p.Change, nil), func(option candidate) bool { return treediff.IsScalar(option.places[0].value()) })
-		found := slices.IndexFunc(candidates[:min(len(candidates), MaxRenders)], func(option candidate) bool {
-			next, err := s.try(ctx, option)
-			return err == nil && strings.HasPrefix(fmt.Sprint(treediff.At(next.object(id).Tree, field)), p.sign)
-		})
-		switch {
-		case found < 0:
-			origin.IsComplete = origin.IsComplete && len(candidates) <= MaxRenders
-		case !isListed(candidates[found].places[0].describe()):
-			origin.Places = append(origin.Places, candidates[found].places[0].describe())
+		switch found, isComplete := s.placeThatSets(ctx, o, p); {
+		case found == nil:
+			origin.IsComplete = origin.IsComplete && isComplete
+		case !isListed(*found):
+			origin.Places = append(origin.Places, *found)
 		}
 	}
 	manifests := s.manifestsOf(id)
@@ -62,6 +57,23 @@ func (a App) Trace(ctx context.Context, id manifest.ID, field treediff.Path) Ori
 		}
 	}
 	return origin
+}
+
+// placeThatSets returns the place at which a probe changes its field of an object, or nil. It reports whether it has tried all.
+func (s state) placeThatSets(ctx context.Context, o manifest.Object, p probe) (_ *Place, isComplete bool) {
+	isReached := func(next state) bool {
+		return strings.HasPrefix(fmt.Sprint(treediff.At(next.object(o.ID).Tree, p.Path)), p.sign)
+	}
+	candidates := group.Where(s.candidatesFor(o, p.Change, nil), func(option candidate) bool { return treediff.IsScalar(option.places[0].value()) })
+	for _, option := range candidates[:min(len(candidates), MaxRenders)] {
+		if next, err := s.try(ctx, option); err == nil && isReached(next) {
+			return new(option.places[0].describe()), true
+		}
+	}
+	if edit, _ := s.inGenerator(ctx, p.Change, isReached); edit != nil {
+		return &edit.Place, true
+	}
+	return nil, len(candidates) <= MaxRenders
 }
 
 // withNames returns a path that has the name of each item in place of its index, also if a list has that name twice. In a

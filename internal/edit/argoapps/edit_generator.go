@@ -1,0 +1,140 @@
+package argoapps
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
+	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// This file places the change of a Helm key that the template of an ApplicationSet takes from a generator.
+
+// setInGenerator makes a change in the generators of the app's set. The key is set by the layer with the index template.
+func (e *editor) setInGenerator(ctx context.Context, c Change, template int) error {
+	old := itempath.Leaves(e.valueAt(c.Key), c.Key) // A list has several.
+	wanted := itempath.Leaves(c.Value, c.Key)
+	if !slices.EqualFunc(old, wanted, func(a, b itempath.Leaf) bool { return slices.Equal(a.At, b.At) }) {
+		return e.noPlace(c.Key, template)
+	}
+	for i, leaf := range wanted {
+		if values.Equal(leaf.Value, old[i].Value) {
+			continue
+		}
+		isMade, err := e.setScalarInGenerator(ctx, leaf.At, leaf.Value)
+		if err != nil {
+			return err
+		}
+		if !isMade {
+			return e.noPlace(c.Key, template)
+		}
+	}
+	return nil
+}
+
+// setScalarInGenerator gives a key a scalar, and reports false if no scalar of a generator reaches the key.
+func (e *editor) setScalarInGenerator(ctx context.Context, key values.Path, value any) (isMade bool, err error) {
+	if !e.generated.hasScalar(key, value) { // An earlier change can have edited the same scalar.
+		edit, next := e.generated.findInGenerator(ctx, key, value)
+		if next == nil {
+			return false, nil
+		}
+		if !next.hasScalar(key, value) {
+			place := e.App.placeOfEdit(ctx, edit, e.scope)
+			place.Obstacle = "the template of the ApplicationSet would turn the new value into another one, as when it lacks quotes"
+			return false, NoPlaceError{Key: key, Decides: &place, Places: []Place{place}}
+		}
+		if err := e.App.checkGeneratorEdit(ctx, edit, key, e.scope); err != nil {
+			return false, err
+		}
+		e.noteGeneratorEdit(edit.scalar.Place(), key, next)
+		e.generated = next
+	}
+	if !values.Equal(e.generated.valueAt(key), value) {
+		e.retyped = append(e.retyped, key)
+	}
+	return true, nil
+}
+
+// noteGeneratorEdit records the line that has set a key, and names the further keys that change with it in the next stack.
+func (e *editor) noteGeneratorEdit(at linesearch.Place, key values.Path, next *Stack) {
+	e.sources = append(e.sources, linesearch.Source{File: at.File, Line: at.Line})
+	var names []string
+	for _, other := range values.Differences(e.generated.Release.Values, next.Release.Values, math.MaxInt) {
+		if !key.HasPrefix(other) {
+			names = append(names, e.App.index.Request.Detector.MaskPath(other).String())
+		}
+	}
+	if names != nil {
+		e.hasFollowers = true
+		e.note(fmt.Sprintf("The ApplicationSet also passes %s:%d to %s.", at.File, at.Line, phrase.List(names, maxNamed)))
+	}
+}
+
+// findInGenerator returns the edit of a generator that gives a key a scalar, and the stack after it. If there is none, it returns
+// an edit that gives the key some other new value. The stack is nil if no edit changes the key.
+func (s *Stack) findInGenerator(ctx context.Context, key values.Path, value any) (found generatorEdit, changed *Stack) {
+	old := s.valueAt(key)
+	if !treediff.IsScalar(old) || !treediff.IsScalar(value) {
+		return found, nil
+	}
+	for edit := range s.App.generatorEdits(ctx, s.Edited, old, value) {
+		next, err := s.WithFiles(ctx, edit.texts)
+		switch {
+		case err != nil:
+		case next.hasScalar(key, value):
+			return edit, next
+		case changed == nil && !values.Equal(next.valueAt(key), old):
+			found, changed = edit, next
+		}
+	}
+	return found, changed
+}
+
+// valueAt returns the value that the layers give a key, or treediff.Absent.
+func (s *Stack) valueAt(key values.Path) any {
+	highest := s.highestThatSets(key)
+	if highest < 0 {
+		return treediff.Absent{}
+	}
+	return values.At(s.Layers[highest].Values, key)
+}
+
+// hasScalar reports whether the layers give a key a scalar. The template of a set decides whether digits are a number or a string,
+// so either counts if a chart prints both alike.
+func (s *Stack) hasScalar(key values.Path, wanted any) bool {
+	value := s.valueAt(key)
+	if values.Equal(value, wanted) {
+		return true
+	}
+	_, wantsNumber := wanted.(json.Number)
+	switch value.(type) {
+	case string:
+		return wantsNumber && value == fmt.Sprint(wanted)
+	case json.Number:
+		isInteger := s.Layers[s.highestThatSets(key)].Place.kind == parameters
+		return wanted == printed(value) || (isInteger && wanted == fmt.Sprint(value))
+	}
+	return false
+}
+
+// GeneratorOf returns the place in a generator from which the template of the app's set takes a key, or nil.
+func (s *Stack) GeneratorOf(ctx context.Context, key values.Path) *Place {
+	highest := s.highestThatSets(key)
+	old := s.valueAt(key)
+	if highest < 0 || !s.Layers[highest].Place.isTemplate || !treediff.IsScalar(old) {
+		return nil
+	}
+	for _, other := range []any{linesearch.OtherValue(old), fmt.Sprint(old, "1")} { // The template can add a prefix or a suffix.
+		if edit, next := s.findInGenerator(ctx, key, other); next != nil {
+			return new(s.App.placeOfEdit(ctx, edit, Scope{}))
+		}
+	}
+	return nil
+}

@@ -1,0 +1,179 @@
+package argoapps
+
+import (
+	"context"
+	"iter"
+	"maps"
+	"math"
+	"regexp"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// This file edits a value where the generator of an ApplicationSet has it: in the element of a list generator, or in the file of a
+// git generator. It reads no template. It changes one scalar, and generates the set's Applications again to see what that does.
+
+// maxGenerations limits how often a set is generated again for one value.
+const maxGenerations = 40
+
+// GeneratorFiles returns the files from which the app's ApplicationSet takes parameters. It returns nil for an app without a set.
+func (a *App) GeneratorFiles() []string {
+	if !a.Pair.HasSetAsOwner() {
+		return nil
+	}
+	return a.Pair.Owner.After.GeneratorFiles()
+}
+
+// generatorEdit gives one scalar of a generator another value.
+type generatorEdit struct {
+	scalar linesearch.Scalar
+	// earlier holds the edited files that the edit starts from, and texts holds them with the edit.
+	earlier, texts linesearch.Texts
+	// set is the app's ApplicationSet after the edit.
+	set *graph.Node
+}
+
+// generatorEdits returns the edits that change the app's Application, and that may turn one of its values into another. The
+// likeliest comes first. Only a render or the app's values show whether an edit reaches that value.
+func (a *App) generatorEdits(ctx context.Context, earlier linesearch.Texts, before, after any) iter.Seq[generatorEdit] {
+	return func(yield func(generatorEdit) bool) {
+		if len(a.GeneratorFiles()) == 0 {
+			return
+		}
+		current := a.Pair.After.WithFiles(ctx, earlier)
+		candidates := a.generatorCandidates(current, earlier, before, after)
+		for _, c := range candidates[:min(len(candidates), maxGenerations)] {
+			edit, err := a.tryCandidate(ctx, c, earlier)
+			if err != nil { // Most candidates are not the source of the value, so their errors say nothing about it.
+				continue
+			}
+			generated := edit.set.Child(current.Name)
+			isChanged := generated != nil && !values.Equal(generated.Tree, current.Tree)
+			if isChanged && !yield(edit) {
+				return
+			}
+		}
+	}
+}
+
+func (a *App) tryCandidate(ctx context.Context, c generatorCandidate, earlier linesearch.Texts) (generatorEdit, error) {
+	text, err := c.scalar.Write(c.text, c.value)
+	if err != nil {
+		return generatorEdit{}, err
+	}
+	texts := joinTexts(earlier, linesearch.Texts{c.scalar.Place().File: text})
+	set, err := a.Pair.Owner.After.Regenerated(ctx, texts)
+	return generatorEdit{scalar: c.scalar, earlier: earlier, texts: texts, set: set}, err
+}
+
+// joinTexts returns a new map with the files of both. A file that both have gets the later text.
+func joinTexts(earlier, later linesearch.Texts) linesearch.Texts {
+	texts := linesearch.Texts{}
+	maps.Copy(texts, earlier)
+	maps.Copy(texts, later)
+	return texts
+}
+
+// placeOfEdit returns the place of an edited scalar. Its readers are the apps whose Applications the edit changes.
+func (a *App) placeOfEdit(ctx context.Context, edit generatorEdit, scope Scope) Place {
+	at := edit.scalar.Place()
+	place := a.placeOfGenerator(at.File)
+	place.Line = at.Line
+	before, err := a.Pair.Owner.After.Regenerated(ctx, edit.earlier)
+	if err != nil {
+		place.Obstacle = err.Error()
+		return place
+	}
+	if place.Obstacle == "" {
+		place.Obstacle = a.whyMoreThanValues(before, edit.set)
+	}
+	if place.Obstacle != "" {
+		return place
+	}
+	for i, app := range before.Children {
+		if app.Name != a.Pair.After.Name && !values.Equal(app.Tree, edit.set.Children[i].Tree) {
+			place.Apps = append(place.Apps, a.siblingName(app.Name, scope))
+		}
+	}
+	unknownBefore, _ := before.UnknownApps(ctx)
+	unknownAfter, _ := edit.set.UnknownApps(ctx)
+	if !slices.EqualFunc(unknownBefore, unknownAfter, func(x, y map[string]any) bool { return values.Equal(x, y) }) {
+		place.UnknownAppsOf = a.Pair.Owner.Name()
+		place.Apps = append(place.Apps, place.UnknownAppsOf)
+	}
+	return place
+}
+
+// placeOfGenerator returns the place of one of the GeneratorFiles, with the app as its only reader.
+func (a *App) placeOfGenerator(file string) Place {
+	place := Place{File: file, Apps: []string{a.Name}, kind: generatorValue, isOwn: true}
+	place.Obstacle = obstacleOf(a.Pair.After, a.Input, file, true)
+	if !a.Pair.Owner.After.UpdatesApps() {
+		place.Obstacle = "applicationsSync keeps the ApplicationSet " + a.Pair.Owner.Name() + " from updating its apps"
+	}
+	return place
+}
+
+// valueField matches the fields of an Application that an edit of a generator may change. Any other field, such as the destination
+// or the version of the chart, says which app it is or where its files are.
+var valueField = regexp.MustCompile(`^(metadata\.(labels|annotations)|spec\.info|spec\.sources?(\[\d+\])?\.(kustomize|helm\.(parameters|values|valuesObject)))\b`)
+
+// whyMoreThanValues says what differs between two states of a set besides the values of its apps, or returns "".
+func (a *App) whyMoreThanValues(before, after *graph.Node) string {
+	hasSameName := func(x, y *graph.Node) bool { return x.Name == y.Name }
+	if !slices.EqualFunc(before.Children, after.Children, hasSameName) {
+		return "it also decides which apps the ApplicationSet " + a.Pair.Owner.Name() + " has"
+	}
+	for i, app := range before.Children {
+		for _, field := range values.Differences(app.Tree, after.Children[i].Tree, math.MaxInt) {
+			if !valueField.MatchString(field.String()) {
+				return "it also sets " + a.index.Request.Detector.MaskPath(field).String() + " of the Application " + app.Name
+			}
+		}
+	}
+	return ""
+}
+
+// siblingName returns the name of another app of the set, given that of its Application. Of several sources, it prefers one that
+// the command edits.
+func (a *App) siblingName(application string, scope Scope) string {
+	name := application
+	for _, sibling := range a.withSiblings() {
+		if sibling.Pair.After.Name != application {
+			continue
+		}
+		name = sibling.Pair.Name()
+		for _, source := range Names(append(ChartsAmong(sibling), sibling)) {
+			if slices.Contains(scope.Apps, source) {
+				return source
+			}
+		}
+	}
+	return name
+}
+
+// checkGeneratorEdit returns a NoPlaceError if a command may not make an edit. The key can be nil.
+func (a *App) checkGeneratorEdit(ctx context.Context, edit generatorEdit, key values.Path, scope Scope) error {
+	if place := a.placeOfEdit(ctx, edit, scope); !scope.mayWrite(place) {
+		return NoPlaceError{Key: key, Decides: &place, Places: []Place{place}}
+	}
+	return nil
+}
+
+// linesGenerator returns the generator for a search in the app's files, which starts from some edited files.
+func (a *App) linesGenerator(earlier linesearch.Texts, scope Scope) linesearch.Generator {
+	return func(ctx context.Context, edited linesearch.Texts, before, after any) iter.Seq[linesearch.GeneratorEdit] {
+		return func(yield func(linesearch.GeneratorEdit) bool) {
+			for edit := range a.generatorEdits(ctx, joinTexts(earlier, edited), before, after) {
+				at := edit.scalar.Place()
+				check := func() error { return a.checkGeneratorEdit(ctx, edit, nil, scope) }
+				if !yield(linesearch.GeneratorEdit{Place: at, Text: edit.texts[at.File], Check: check}) {
+					return
+				}
+			}
+		}
+	}
+}
