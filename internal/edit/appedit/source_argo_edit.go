@@ -8,6 +8,7 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
@@ -243,7 +244,7 @@ func checkPlaced(wanted App, placed argoapps.Edit, changes []argoapps.Change) er
 		mayDiffer := placed.HasFollowers || phrase.JSON(old) == phrase.JSON(value)
 		wantedValue, _ := values.Lookup(want, key)
 		isRemoved := values.IsEmpty(value) && values.IsEmpty(wantedValue) // A deleted line does for a null.
-		isRetyped := slices.ContainsFunc(placed.Retyped, key.HasPrefix) && fmt.Sprint(value) == fmt.Sprint(wantedValue)
+		isRetyped := slices.ContainsFunc(placed.Retyped, key.HasPrefix) && unquoted(value) == unquoted(wantedValue)
 		if (!isChanged && mayDiffer) || isRemoved || isRetyped {
 			continue
 		}
@@ -253,3 +254,6 @@ func checkPlaced(wanted App, placed argoapps.Edit, changes []argoapps.Change) er
 	}
 	return nil
 }
+
+// unquoted returns the same text for a number and for the string of its digits.
+func unquoted(value any) string { return strings.Trim(phrase.JSON(value), `"`) }

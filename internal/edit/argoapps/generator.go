@@ -30,10 +30,10 @@ func (a *App) GeneratorFiles() []string {
 // generatorEdit gives one scalar of a generator another value.
 type generatorEdit struct {
 	scalar linesearch.Scalar
-	// earlier holds the edited files that the edit starts from, and texts holds them with the edit.
-	earlier, texts linesearch.Texts
-	// set is the app's ApplicationSet after the edit.
-	set *graph.Node
+	// texts holds all edited files, also those of earlier edits.
+	texts linesearch.Texts
+	// setBefore and setAfter are the app's ApplicationSet without and with the edit.
+	setBefore, setAfter *graph.Node
 }
 
 // generatorEdits returns the edits that change the app's Application, and that may turn one of its values into another. The
@@ -43,14 +43,21 @@ func (a *App) generatorEdits(ctx context.Context, earlier linesearch.Texts, befo
 		if len(a.GeneratorFiles()) == 0 {
 			return
 		}
-		current := a.Pair.After.WithFiles(ctx, earlier)
+		set, err := a.Pair.Owner.After.Regenerated(ctx, earlier)
+		if err != nil {
+			return
+		}
+		current := set.Child(a.Pair.After.Name)
+		if current == nil {
+			return
+		}
 		candidates := a.generatorCandidates(current, earlier, before, after)
 		for _, c := range candidates[:min(len(candidates), maxGenerations)] {
-			edit, err := a.tryCandidate(ctx, c, earlier)
+			edit, err := a.tryCandidate(ctx, c, set, earlier)
 			if err != nil { // Most candidates are not the source of the value, so their errors say nothing about it.
 				continue
 			}
-			generated := edit.set.Child(current.Name)
+			generated := edit.setAfter.Child(current.Name)
 			isChanged := generated != nil && !values.Equal(generated.Tree, current.Tree)
 			if isChanged && !yield(edit) {
 				return
@@ -59,14 +66,14 @@ func (a *App) generatorEdits(ctx context.Context, earlier linesearch.Texts, befo
 	}
 }
 
-func (a *App) tryCandidate(ctx context.Context, c generatorCandidate, earlier linesearch.Texts) (generatorEdit, error) {
+func (a *App) tryCandidate(ctx context.Context, c generatorCandidate, set *graph.Node, earlier linesearch.Texts) (generatorEdit, error) {
 	text, err := c.scalar.Write(c.text, c.value)
 	if err != nil {
 		return generatorEdit{}, err
 	}
 	texts := joinTexts(earlier, linesearch.Texts{c.scalar.Place().File: text})
-	set, err := a.Pair.Owner.After.Regenerated(ctx, texts)
-	return generatorEdit{scalar: c.scalar, earlier: earlier, texts: texts, set: set}, err
+	after, err := a.Pair.Owner.After.Regenerated(ctx, texts)
+	return generatorEdit{scalar: c.scalar, texts: texts, setBefore: set, setAfter: after}, err
 }
 
 // joinTexts returns a new map with the files of both. A file that both have gets the later text.
@@ -82,24 +89,20 @@ func (a *App) placeOfEdit(ctx context.Context, edit generatorEdit, scope Scope) 
 	at := edit.scalar.Place()
 	place := a.placeOfGenerator(at.File)
 	place.Line = at.Line
-	before, err := a.Pair.Owner.After.Regenerated(ctx, edit.earlier)
-	if err != nil {
-		place.Obstacle = err.Error()
-		return place
-	}
+	before, after := edit.setBefore, edit.setAfter
 	if place.Obstacle == "" {
-		place.Obstacle = a.whyMoreThanValues(before, edit.set)
+		place.Obstacle = a.whyMoreThanValues(before, after)
 	}
 	if place.Obstacle != "" {
 		return place
 	}
 	for i, app := range before.Children {
-		if app.Name != a.Pair.After.Name && !values.Equal(app.Tree, edit.set.Children[i].Tree) {
+		if app.Name != a.Pair.After.Name && !values.Equal(app.Tree, after.Children[i].Tree) {
 			place.Apps = append(place.Apps, a.siblingName(app.Name, scope))
 		}
 	}
 	unknownBefore, _ := before.UnknownApps(ctx)
-	unknownAfter, _ := edit.set.UnknownApps(ctx)
+	unknownAfter, _ := after.UnknownApps(ctx)
 	if !slices.EqualFunc(unknownBefore, unknownAfter, func(x, y map[string]any) bool { return values.Equal(x, y) }) {
 		place.UnknownAppsOf = a.Pair.Owner.Name()
 		place.Apps = append(place.Apps, place.UnknownAppsOf)
@@ -107,12 +110,23 @@ func (a *App) placeOfEdit(ctx context.Context, edit generatorEdit, scope Scope) 
 	return place
 }
 
-// placeOfGenerator returns the place of one of the GeneratorFiles, with the app as its only reader.
+// placeOfGenerator returns the place of one of the GeneratorFiles, whose readers are the app and the other overlays that make its set.
 func (a *App) placeOfGenerator(file string) Place {
-	place := Place{File: file, Apps: []string{a.Name}, kind: generatorValue, isOwn: true}
+	set := a.Pair.Owner
+	isInSet := file == set.After.File
+	readers := []*App{a}
+	if isInSet {
+		for _, other := range a.index.found.Map.AlsoMadeFrom(set) {
+			if other.Root().StandsFor == nil { // Only an edit shows whether the apps that git does not show change.
+				readers = append(readers, a.index.appsOf(other)...)
+			}
+		}
+	}
+	place := a.placeWith(file, generatorValue, readers)
+	place.isOwn = !isInSet || ownsManifest(set, values.PathOf("spec", "template", "spec", "destination"))
 	place.Obstacle = obstacleOf(a.Pair.After, a.Input, file, true)
-	if !a.Pair.Owner.After.UpdatesApps() {
-		place.Obstacle = "applicationsSync keeps the ApplicationSet " + a.Pair.Owner.Name() + " from updating its apps"
+	if !set.After.UpdatesApps() {
+		place.Obstacle = "applicationsSync keeps the ApplicationSet " + set.Name() + " from updating its apps"
 	}
 	return place
 }

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -18,7 +18,7 @@ import (
 func (a *App) owns(file string) bool {
 	switch {
 	case a.isApplicationFile(file):
-		return a.ownsApplication()
+		return ownsManifest(a.Pair, values.PathOf("spec", "destination"))
 	case a.Input.Tool == render.ToolHelm:
 		return slices.Contains(a.ownValueFiles(), file)
 	}
@@ -58,17 +58,17 @@ func (a *App) isApplicationFile(file string) bool {
 	return file == a.Pair.After.File && !slices.Contains(a.Input.Reads.Paths, file)
 }
 
-// ownsApplication reports false if an overlay takes the app's Application from a base, and gives it another destination.
-func (a *App) ownsApplication() bool {
-	n := a.Pair.After
+// ownsManifest reports false if an overlay takes an Application or a set from a base, and gives it another destination.
+func ownsManifest(p *graph.Pair, destination values.Path) bool {
+	n := p.After
 	written, _ := n.Written()
-	if written == nil || a.Pair.Owner == nil {
+	if written == nil || p.Owner == nil {
 		return true
 	}
-	if values.Equal(kubefields.NestedMap(written.Tree, "spec", "destination"), n.Destination()) {
+	if values.Equal(values.At(written.Tree, destination), values.At(n.Tree, destination)) {
 		return true
 	}
-	for _, in := range a.Pair.Owner.After.Inputs {
+	for _, in := range p.Owner.After.Inputs {
 		if in.Tool == render.ToolKustomize && isInFolder(n.File, path.Clean(in.Path)) {
 			return true
 		}

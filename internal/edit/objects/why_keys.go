@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
@@ -74,8 +75,7 @@ func (d keyDescriber) describe(ctx context.Context, source keysearch.Source) Fie
 	}
 	if generator != nil {
 		listed.Values = slices.Clone(listed.Values)
-		listed.Values[0].Origin.File = generator.File
-		listed.Values[0].Origin.Line = generator.Line
+		listed.Values[0].Origin = originOf(linesearch.Place{File: generator.File, Line: generator.Line})
 	}
 	key.Value = listed.Values[0].Value
 	key.Origin = &listed.Values[0].Origin

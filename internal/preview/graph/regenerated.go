@@ -42,9 +42,12 @@ func (n *Node) numberWithGenerators() int {
 // UpdatesApps reports whether the applicationsSync policy of a set lets it change the Applications that it has created.
 func (n *Node) UpdatesApps() bool { return setMay(n, "update") }
 
-// Regenerated returns a loaded set as it would be if some files had other texts. Its Children are not loaded. It returns an error
+// Regenerated returns a loaded set as it would be if some files had other texts. Its Children need not be loaded. It returns an error
 // if the texts change more of the set than its generators, as an anchor can.
 func (n *Node) Regenerated(ctx context.Context, files map[string][]byte) (*Node, error) {
+	if !n.generatesFrom(files) {
+		return n, nil
+	}
 	side := &Side{Side: n.Side.With(files), Graph: n.Side.Graph}
 	set := &Node{Declaration: n.Declaration, Side: side, namespace: n.namespace, depth: n.depth}
 	if number := n.numberWithGenerators(); number >= 0 {
@@ -65,6 +68,11 @@ func (n *Node) Regenerated(ctx context.Context, files map[string][]byte) (*Node,
 	return set, nil
 }
 
+// generatesFrom reports whether one of some edited files is among the GeneratorFiles of a node, which may be nil.
+func (n *Node) generatesFrom(files map[string][]byte) bool {
+	return slices.ContainsFunc(n.GeneratorFiles(), func(file string) bool { return files[file] != nil })
+}
+
 func differOnlyInGenerators(a, b object) bool {
 	return values.Equal(values.Without(a, generatorsField), values.Without(b, generatorsField))
 }
@@ -82,8 +90,7 @@ func (n *Node) Child(name string) *Node {
 // withRegeneratedOptions returns the declaration of an Application with the options for Helm and Kustomize that its set generates
 // from some edited files. The declaration stays as it is if no set reads those files, or if the set no longer generates the name.
 func (n *Node) withRegeneratedOptions(ctx context.Context, files map[string][]byte) *Declaration {
-	isEdited := func(file string) bool { return files[file] != nil }
-	if !slices.ContainsFunc(n.GeneratedFrom(), isEdited) {
+	if !n.finder.generatesFrom(files) {
 		return n.Declaration
 	}
 	set, err := n.finder.Regenerated(ctx, files)

@@ -88,14 +88,22 @@ func (s Scalar) ItemOf(list string) any {
 
 // Object returns the document that has the scalar. Of a document that is a list, it returns the item.
 func (s Scalar) Object() any {
-	if item := s.ItemOf(listKey); item != nil {
-		return item
+	if s.isInList() {
+		return s.ItemOf(listKey)
 	}
 	return s.document.Values
 }
 
-// Place returns the scalar's file and line.
-func (s Scalar) Place() Place { return place{document: s.document, at: s.At}.describe() }
+// Place returns the scalar's file and line. In a document that is a list, the path starts at the item.
+func (s Scalar) Place() Place {
+	described := place{document: s.document, at: s.At}.describe()
+	if s.isInList() {
+		described.Path = described.Path[2:]
+	}
+	return described
+}
+
+func (s Scalar) isInList() bool { return len(s.At) > 2 && s.At[0].Key == listKey && s.At[1].IsIndex }
 
 // Write returns the text of the scalar's file with another value for the scalar. All other lines stay as they are.
 func (s Scalar) Write(text []byte, value any) ([]byte, error) {
