@@ -13,15 +13,19 @@ const (
 )
 
 var (
-	CommitEdit    = commitEdit
-	NewClone      = newClone
-	NewFolder     = newFolder
-	PlatformFiles = platformFiles
-	Remarks       = remarks
-	WebChart      = webChart
+	CommitEdit     = commitEdit
+	NewClone       = newClone
+	NewFolder      = newFolder
+	OpenArgoFolder = openArgoFolder
+	PlatformFiles  = platformFiles
+	Remarks        = remarks
+	WebChart       = webChart
 )
 
 func (r testRepo) Git() gittest.Repo { return r.git }
+
+// EditedTexts returns the new content of each edited file.
+func (e *Edits) EditedTexts() map[string][]byte { return e.texts }
 
 // EditedText returns the first edited file of the first app.
 func (e *Edits) EditedText() string { return string(e.Apps[0].files.editable().after) }

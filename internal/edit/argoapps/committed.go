@@ -16,7 +16,7 @@ func (x *Index) atHead(ctx context.Context, in Input) *Index {
 	if in.Committed == nil || len(x.uncommitted) == 0 {
 		return x
 	}
-	replaced := x.committedPlaces(in)
+	replaced := joinTexts(x.committedPlaces(in), x.committedGenerators(ctx, in))
 	if len(replaced) == 0 {
 		return x
 	}
@@ -51,7 +51,7 @@ func (x *Index) committedPlaces(in Input) map[string][]byte {
 			}
 			inHead, isCommitted, errHead := in.Committed(place.File)
 			onDisk, errDisk := in.Read(place.File)
-			hasValues := a.IsChart() && !a.HasTemplate(place.File) && place.kind != generatorValue
+			hasValues := a.IsChart() && !a.HasTemplate(place.File)
 			isValueFile := hasValues && place.kind == valueFile
 			mayBeCreated := isValueFile && (a.Input.IgnoresMissingValueFiles || in.File != "")
 			switch {
@@ -64,17 +64,38 @@ func (x *Index) committedPlaces(in Input) map[string][]byte {
 	return texts
 }
 
+// committedGenerators returns HEAD's text of each uncommitted file of a generator, if it differs only in the values of apps. An edit
+// leaves no other change in such a file.
+func (x *Index) committedGenerators(ctx context.Context, in Input) map[string][]byte {
+	texts := map[string][]byte{}
+	for owner, apps := range x.owned {
+		if len(apps) == 0 {
+			continue
+		}
+		for _, file := range group.Where(apps[0].GeneratorFiles(), x.isUncommitted) {
+			inHead, isCommitted, err := in.Committed(file)
+			if err != nil || !isCommitted {
+				continue
+			}
+			set, err := owner.After.Regenerated(ctx, map[string][]byte{file: inHead})
+			if err == nil && apps[0].whyMoreThanValues(set, owner.After) == "" {
+				texts[file] = inHead
+			}
+		}
+	}
+	return texts
+}
+
+func (x *Index) isUncommitted(file string) bool { return slices.Contains(x.uncommitted, file) }
+
 // uncommittedPlaces returns the app's places that differ from HEAD. A template counts only if it is the named file.
 func (a *App) uncommittedPlaces(named string) (places []Place) {
-	isUncommitted := func(file string) bool { return slices.Contains(a.index.uncommitted, file) }
+	isUncommitted := a.index.isUncommitted
 	if isUncommitted(named) && a.HasTemplate(named) {
 		return []Place{{File: named, Obstacle: a.ObstacleOfTemplate(named)}}
 	}
-	for _, file := range group.Where(a.GeneratorFiles(), isUncommitted) {
-		places = append(places, a.placeOfGenerator(file))
-	}
 	if a.IsChart() {
-		return append(places, group.Where(a.places(a.inWorkTree()), func(p Place) bool { return isUncommitted(p.File) })...)
+		return group.Where(a.places(a.inWorkTree()), func(p Place) bool { return isUncommitted(p.File) })
 	}
 	for _, file := range group.Where(a.Files(), isUncommitted) {
 		places = append(places, a.PlaceOf(file))
