@@ -70,10 +70,14 @@ func (s state) placeThatSets(ctx context.Context, o manifest.Object, p probe) (_
 			return new(option.places[0].describe()), true
 		}
 	}
-	if edit, _ := s.inGenerator(ctx, p.Change, isReached); edit != nil {
-		return &edit.Place, true
+	edit, _ := s.inGenerator(ctx, p.Change, isReached)
+	if edit == nil {
+		return nil, len(candidates) <= MaxRenders
 	}
-	return nil, len(candidates) <= MaxRenders
+	if !strings.Contains(fmt.Sprint(p.Before), fmt.Sprint(edit.Place.Value)) { // The rest of a longer text, such as a patch, can be a secret.
+		edit.Place.Value = p.Before
+	}
+	return &edit.Place, true
 }
 
 // withNames returns a path that has the name of each item in place of its index, also if a list has that name twice. In a
