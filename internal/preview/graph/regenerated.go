@@ -13,7 +13,7 @@ import (
 
 // This file runs the generators of a set again, on edited files.
 
-var generatorsField = values.PathOf("spec", "generators")
+func generatorsField() values.Path { return values.PathOf("spec", "generators") }
 
 // GeneratorFiles returns the files of this repo from which the generators of a loaded set take their parameters: those that a git
 // generator has read, and the set's own file if that has the generators as they are applied. It returns nil for an Application.
@@ -33,7 +33,7 @@ func (n *Node) GeneratedFrom() []string { return n.finder.GeneratorFiles() }
 // numberWithGenerators returns the number that Written gives a set, or -1 if a chart or a Kustomize patch makes its generators.
 func (n *Node) numberWithGenerators() int {
 	written, number := n.Written()
-	if written == nil || !values.Equal(values.At(written.Tree, generatorsField), values.At(n.Tree, generatorsField)) {
+	if written == nil || !values.Equal(values.At(written.Tree, generatorsField()), values.At(n.Tree, generatorsField())) {
 		return -1
 	}
 	return number
@@ -56,8 +56,8 @@ func (n *Node) Regenerated(ctx context.Context, files map[string][]byte) (*Node,
 		if number >= len(declared) || !differOnlyInGenerators(written, declared[number].Tree) {
 			return nil, errors.New("more than the generators of the ApplicationSet would change")
 		}
-		generators := values.At(declared[number].Tree, generatorsField)
-		set.Declaration = Declare(values.With(n.Tree, generatorsField, generators), n.File, n.Line)
+		generators := values.At(declared[number].Tree, generatorsField())
+		set.Declaration = Declare(values.With(n.Tree, generatorsField(), generators), n.File, n.Line)
 	}
 	if n.Clusters != nil {
 		set.Clusters = maps.Clone(n.Clusters)
@@ -74,7 +74,7 @@ func (n *Node) generatesFrom(files map[string][]byte) bool {
 }
 
 func differOnlyInGenerators(a, b object) bool {
-	return values.Equal(values.Without(a, generatorsField), values.Without(b, generatorsField))
+	return values.Equal(values.Without(a, generatorsField()), values.Without(b, generatorsField()))
 }
 
 // Child returns the Application or set of a name that the node owns, or nil.
