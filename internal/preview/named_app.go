@@ -120,28 +120,53 @@ func (a *Apps) at(ctx context.Context, commit string) (*Apps, error) {
 	return findApps(ctx, repo, a.request, a.Workers), ctx.Err()
 }
 
-// At returns the same Application in a commit, and reports whether that has it. Its files can have other names there. Among
-// several Applications of one name, it is the one with the same destination.
+// At returns the same Application in a commit, and reports whether that has it. Its files can have other names there.
 func (a NamedApp) At(ctx context.Context, commit string) (_ NamedApp, exists bool, _ error) {
 	past, err := a.Among.at(ctx, commit)
 	if err != nil {
 		return NamedApp{}, false, err
 	}
-	name := a.After.Name
-	if a.IsOnDemand() {
-		name = a.Name()
-	}
-	same := group.Where(past.named(name), func(p *graph.Pair) bool { return !p.IsSet() && p.After.Name == a.After.Name })
-	if hasNamesakes := a.Name() != name; hasNamesakes || len(same) > 1 {
-		same = group.Where(same, func(p *graph.Pair) bool { return values.Equal(p.After.Destination(), a.After.Destination()) })
-	}
-	if len(same) > 1 {
-		same = group.Where(same, func(p *graph.Pair) bool { return p.Name() == a.Name() })
+	same := a.namesakesIn(past)
+	if today := a.namesakesIn(a.Among); len(today) > 1 || len(same) > 1 {
+		same = a.amongNamesakes(same, today)
 	}
 	if len(same) != 1 {
 		return NamedApp{}, false, nil
 	}
 	return NamedApp{Pair: same[0], Among: past, Commit: commit, NameToday: a.NameToday}, true, nil
+}
+
+// namesakesIn returns the Applications that have the app's metadata.name.
+func (a NamedApp) namesakesIn(apps *Apps) []*graph.Pair {
+	name := a.After.Name
+	if a.IsOnDemand() {
+		name = a.Name()
+	}
+	return group.Where(apps.named(name), func(p *graph.Pair) bool { return !p.IsSet() && p.After.Name == a.After.Name })
+}
+
+// amongNamesakes returns those of an earlier commit's Applications that can be this one. That is the one with the same long name,
+// such as shop@prod. Otherwise it has the same destination, and is not declared where another of today's namesakes is.
+func (a NamedApp) amongNamesakes(earlier, today []*graph.Pair) []*graph.Pair {
+	if named := group.Where(earlier, func(p *graph.Pair) bool { return p.Name() == a.Name() }); len(named) > 0 {
+		return named
+	}
+	earlier = group.Where(earlier, func(p *graph.Pair) bool { return values.Equal(p.After.Destination(), a.After.Destination()) })
+	if inPlace := group.Where(earlier, func(p *graph.Pair) bool { return originOf(p) == originOf(a.Pair) }); len(inPlace) > 0 {
+		return inPlace
+	}
+	return group.Where(earlier, func(p *graph.Pair) bool {
+		return !slices.ContainsFunc(today, func(other *graph.Pair) bool { return originOf(other) == originOf(p) })
+	})
+}
+
+// originOf returns the file of an Application with the names of its owners.
+func originOf(p *graph.Pair) string {
+	origin := p.After.File
+	for owner := p.Owner; owner != nil; owner = owner.Owner {
+		origin += " " + owner.After.Name
+	}
+	return origin
 }
 
 // OtherBranch is graph.Pair.OtherBranch for all files of the app.

@@ -53,7 +53,7 @@ Argo CD repository and without a cluster. Exits 1 if there are differences.`,
 	f.LiveFiles(&o.filenames)
 	f.Lookup("filename").Usage += "; with --base, those that are not in git, and cluster Secrets"
 	o.charts.Add(f, true)
-	f.Lookup("fetch").Usage = "with --base, fetch charts and repos that are not found locally"
+	f.Lookup("fetch").Usage = "with --base or --against, fetch missing charts and repos"
 	delete(f.Lookup("fetch").Annotations, cli.Rare) // With --base, it is not the default.
 	o.charts.AddHostsOf(f)
 	f.Lookup(cli.HostsOfFlag).Usage = "with --base, " + f.Lookup(cli.HostsOfFlag).Usage

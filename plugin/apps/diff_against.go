@@ -16,7 +16,7 @@ func (o *diffOptions) addAgainst(f cli.Flags) {
 	complete := func(cmd *cobra.Command, _ []string, word string) ([]string, cobra.ShellCompDirective) {
 		return o.completeApps(cmd, nil, word)
 	}
-	f.StringVar(&o.against, "against", "", "compare the objects of APP with those of the app `OTHER`")
+	f.StringVar(&o.against, "against", "", "compare the objects of APP and the app `OTHER`")
 	f.Complete("against", complete)
 	f.StringVar(&o.app, "app", "", "with --against, the same as the argument `APP`")
 	f.Complete("app", complete)

@@ -1,7 +1,6 @@
 package apps
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -42,7 +41,7 @@ On App Platform, it lists the changed values, and without APP those of all apps.
 		Args:              cobra.MaximumNArgs(1),
 		ValidArgsFunction: o.completeOneTarget(o.completeApp(cli.CompleteApps(cli.RepoApps(&o.Repo.Dir)).App)),
 	})
-	f.IntVar(&o.limit, "limit", 0, fmt.Sprintf("list at most `N` commits (default outside App Platform: %d)", defaultReleases))
+	f.IntVar(&o.limit, "limit", defaultReleases, "list at most `N` commits; on App Platform, only if given")
 	f.StringVar(&o.path, "path", "", "on App Platform, show only `KEY`: a.b, env[0], a[\"b.c\"]")
 	f.Complete("path", o.completePaths)
 	f.ReadsRepo()
@@ -68,7 +67,7 @@ func (o *historyOptions) run(ctx context.Context, args []string) error {
 	if err != nil {
 		return fmt.Errorf("--path: %w", err)
 	}
-	if o.Cmd.Flags().Changed("limit") && o.limit < 1 {
+	if o.limit < 1 {
 		return errors.New("--limit must be 1 or more")
 	}
 	o.Streams.Busy(ctx, "reading the history")
@@ -110,7 +109,7 @@ func (o *historyOptions) run(ctx context.Context, args []string) error {
 		return err
 	}
 	result := read.Report(path, o.Repo.Dir)
-	if o.limit > 0 {
+	if o.Cmd.Flags().Changed("limit") {
 		result.Entries = result.Entries[:min(o.limit, len(result.Entries))]
 	}
 	return o.Finish(o.View().History(result), result, false, cli.Outcome{})
@@ -127,10 +126,13 @@ func (o *historyOptions) listRecent(ctx context.Context, tree *repotree.Tree, cl
 	}
 	repo.Helm = o.Helm
 	limit := 20
-	if o.Format != cli.Table {
+	switch {
+	case o.Cmd.Flags().Changed("limit"):
+		limit = o.limit
+	case o.Format != cli.Table:
 		limit = 100
 	}
-	recent, err := clone.Recent(ctx, repo, cmp.Or(o.limit, limit))
+	recent, err := clone.Recent(ctx, repo, limit)
 	if err != nil {
 		return err
 	}

@@ -1,7 +1,6 @@
 package apps
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 
@@ -11,7 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
-// defaultReleases is the default of --limit for an app that App Platform does not compute.
+// defaultReleases is the default of --limit.
 const defaultReleases = 10
 
 // listReleases lists the commits that changed the objects of an app. People get each commit as soon as it is known.
@@ -35,7 +34,7 @@ func (o *historyOptions) listReleases(ctx context.Context, args []string) error 
 	if err != nil {
 		return err
 	}
-	request := releases.Request{Limit: cmp.Or(o.limit, defaultReleases), Log: found.request.History(), Detector: found.request.Detector, Warn: o.Warn}
+	request := releases.Request{Limit: o.limit, Log: found.request.History(), Detector: found.request.Detector, Warn: o.Warn}
 	if request.Log == nil {
 		return fmt.Errorf("%s has no commit that can be read; commit the files of %s first", found.repo.Root, app.Name())
 	}

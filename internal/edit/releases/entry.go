@@ -63,8 +63,8 @@ func describe(ctx context.Context, detector *secret.Detector, commit filelog.Com
 	if cmp.Or(errBefore, errAfter, errDocument) == nil && len(differences) == 0 {
 		return Entry{}, false
 	}
-	m := newMasker(ctx, detector, earlier, later)
-	entry := newEntry(commit, detector, m)
+	s := secretsOf(ctx, detector, earlier, later)
+	entry := newEntry(commit, detector, s)
 	entry.IsFirst = earlier == nil && !commit.IsCut
 	switch {
 	case errAfter != nil:
@@ -72,17 +72,17 @@ func describe(ctx context.Context, detector *secret.Detector, commit filelog.Com
 	case errBefore != nil:
 		entry.Problem = "the app does not render before this commit: " + earlier.problem(ctx)
 	case errDocument != nil:
-		entry.Problem = m.sentence(errDocument.Error())
+		entry.Problem = s.hideInSentence(errDocument.Error())
 	default:
-		entry.Objects = changedObjects(differences, m)
-		entry.Images = changedImages(before, after, m)
+		entry.Objects = changedObjects(differences, s)
+		entry.Images = changedImages(before, after, s)
 	}
 	return entry, true
 }
 
-func newEntry(commit filelog.Commit, detector *secret.Detector, m masker) Entry {
+func newEntry(commit filelog.Commit, detector *secret.Detector, s secrets) Entry {
 	subject, _, _ := strings.Cut(commit.Message, "\n")
-	entry := Entry{Commit: history.Commit{ID: commit.ID, Author: commit.Author, Date: commit.Date, Subject: m.sentence(subject), Cause: history.Edit}}
+	entry := Entry{Commit: history.Commit{ID: commit.ID, Author: commit.Author, Date: commit.Date, Subject: s.hideInSentence(subject), Cause: history.Edit}}
 	if move.HasSecret(detector, entry.Subject) {
 		entry.Subject = urlmask.Mask
 	}
@@ -96,13 +96,13 @@ func newEntry(commit filelog.Commit, detector *secret.Detector, m masker) Entry 
 }
 
 // changedObjects names each object of some differences once. A generated ConfigMap that gets another hash counts as changed.
-func changedObjects(differences []manifest.Difference, m masker) (objects []Object) {
+func changedObjects(differences []manifest.Difference, s secrets) (objects []Object) {
 	withoutHash := func(d manifest.Difference) manifest.ID {
 		d.Object.Name = workload.WithoutHash(d.Object)
 		return d.Object
 	}
 	for _, same := range group.By(differences, withoutHash) {
-		object := Object{Object: m.name(workload.NameOf(withoutHash(same[0]))), Change: manifest.Changed}
+		object := Object{Object: s.hideInName(workload.NameOf(withoutHash(same[0]))), Change: manifest.Changed}
 		if change := same[0].Change; len(same) == 1 && len(same[0].Path) == 0 && change != manifest.Renamed {
 			object.Change = change
 		}
@@ -112,13 +112,13 @@ func changedObjects(differences []manifest.Difference, m masker) (objects []Obje
 }
 
 // changedImages returns the containers whose images differ between two renders. It parses only the documents that differ.
-func changedImages(before, after []manifest.Text, m masker) (images []Image) {
+func changedImages(before, after []manifest.Text, s secrets) (images []Image) {
 	earlier, later := containersIn(before, after), containersIn(after, before)
 	all := slices.Concat(later, earlier)
 	for _, same := range group.By(all, promotion.Container.Key) {
 		was, is := imageOf(same[0], earlier), imageOf(same[0], later)
 		if was != is {
-			images = append(images, Image{Object: m.name(workload.NameOf(same[0].Workload)), Container: m.name(same[0].Name), Before: m.name(was), After: m.name(is)})
+			images = append(images, Image{Object: s.hideInName(workload.NameOf(same[0].Workload)), Container: s.hideInName(same[0].Name), Before: s.hideInName(was), After: s.hideInName(is)})
 		}
 	}
 	return images

@@ -4,9 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
@@ -31,9 +29,9 @@ func ImagesAt(ctx context.Context, apps *preview.Apps, name string, detector *se
 	if err != nil {
 		return nil, fmt.Errorf("%s: %s", app.Title(), v.problem(ctx))
 	}
-	objects, err := manifest.Objects(group.Where(texts, func(text manifest.Text) bool { return !syncrisk.OnlyCRDs(text.Content) }))
+	objects, err := manifest.Objects(withoutCRDs(texts))
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", app.Title(), err)
 	}
-	return &Images{NamedApp: app, Containers: containersOf(objects), Hide: newMasker(ctx, detector, v).name}, nil
+	return &Images{NamedApp: app, Containers: containersOf(objects), Hide: secretsOf(ctx, detector, v).hideInName}, nil
 }

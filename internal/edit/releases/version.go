@@ -10,15 +10,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/mask"
-	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/output"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 )
 
 // version is an app in one commit.
@@ -112,42 +108,6 @@ func (v *version) problem(ctx context.Context) string {
 		return err.Error()
 	}
 	return cmp.Or(apps[0].Problem, "a document is no Kubernetes object")
-}
-
-// masker masks what the Secrets of some versions hold, and the secrets that the scan finds in their Applications and values.
-type masker struct {
-	detected  secret.Texts
-	inSecrets mask.Contents
-}
-
-// newMasker returns the masker of some versions, of which any may be nil.
-func newMasker(ctx context.Context, detector *secret.Detector, versions ...*version) masker {
-	var trees []map[string]any
-	var data []string
-	for _, v := range group.Where(versions, func(v *version) bool { return v != nil }) {
-		texts, _ := v.objects(ctx) // The sources that render still have their Secrets.
-		data = append(data, marker.Data(texts)...)
-		trees = append(trees, v.rendered.Tree)
-		for _, in := range v.rendered.Inputs {
-			if release := rendered.NewRelease(v.rendered, in); release != nil {
-				trees = append(trees, release.Listed())
-			}
-		}
-	}
-	m := masker{inSecrets: mask.NewContents(data)}
-	for _, tree := range trees {
-		m.detected = append(m.detected, detector.Texts(tree)...)
-	}
-	return m
-}
-
-// name masks a name or an image, in which a plain word stays.
-func (m masker) name(text string) string {
-	return m.inSecrets.HideTokens(mask.HideInName(m.detected, text))
-}
-
-func (m masker) sentence(text string) string {
-	return m.inSecrets.HideInMessage(mask.HideInSentence(m.detected, text))
 }
 
 // containersOf returns the containers of the workloads and the custom resources among some objects.
