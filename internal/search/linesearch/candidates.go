@@ -18,7 +18,7 @@ import (
 // object gives a new item its place.
 func (s state) candidatesFor(o manifest.Object, c treediff.Change, wanted map[string]any) []candidate {
 	if !treediff.IsScalar(c.Before) || !treediff.IsScalar(c.After) {
-		return slices.Concat(s.inManifests(o, c, wanted), s.removalsInKustomizations(o, c))
+		return slices.Concat(s.inManifests(o, c, wanted), s.removalsInKustomizations(o, c), s.newLiterals(o, c))
 	}
 	if change, isImage := imageChangeOf(c); isImage {
 		return s.imageCandidates(o, c, change)

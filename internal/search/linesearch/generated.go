@@ -6,8 +6,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
+	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -59,4 +61,23 @@ func (s state) withoutHashes(value any) any {
 		}
 		return inner, true
 	})[""]
+}
+
+// newLiterals returns the candidates that give a generated ConfigMap a new key, one for each list of literals that can be its own.
+func (s state) newLiterals(o manifest.Object, c treediff.Change) (candidates []candidate) {
+	value, isText := c.After.(string)
+	isNewKey := len(c.Path) == 2 && c.Path[0].Key == "data" && treediff.IsAbsent(c.Before)
+	if o.ID.Kind != "ConfigMap" || !isNewKey || !isText {
+		return nil
+	}
+	for _, d := range s.documents("configMapGenerator") {
+		for i, generator := range kubefields.Nested[[]any](d.Values, "configMapGenerator") {
+			hasLiterals := len(kubefields.Nested[[]any](generator, "literals")) > 0
+			if hasLiterals && strings.Contains(o.ID.Name, kubefields.NestedString(generator, "name")) {
+				entry := place{document: d, at: values.PathOf("configMapGenerator").Index(i)}
+				candidates = append(candidates, candidate{places: []place{entry.appendTo("literals", c.Path[1].Key+"="+value)}})
+			}
+		}
+	}
+	return candidates
 }
