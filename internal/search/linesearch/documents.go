@@ -246,6 +246,7 @@ func apply(doc *values.Document, text []byte, edit valuesedit.ItemEdit) ([]byte,
 		if removed, err := rawvalues.Remove(doc, text, at); err == nil {
 			return removed, nil
 		}
+		want = values.Without(want, at) // Remove cannot delete the key that stands beside the dash of a list item.
 	}
 	revised, _, err := anchors.Revise(doc.Name, text, want)
 	if quoted := []byte(strconv.Quote(directive)); !bytes.Contains(text, quoted) { // Nobody writes this key in quotes.

@@ -190,8 +190,13 @@ func TestFind(t *testing.T) {
 		"a file of variables": {
 			lines: "configMapGenerator:\n- name: web\n  envs: [a.env]\n", files: files{"prod/a.env": "A=on\nB=on\n"}, field: "data.B", value: "x", want: replaced{"prod/a.env": {"B=on", "B=x"}},
 		},
-		"a quoted literal":    {lines: "configMapGenerator:\n- name: web\n  literals:\n  - B=\"a b\"\n", field: "data.B", value: "x", want: replaced{overlay: {"a b", "x"}}},
-		"a literal goes":      {lines: "configMapGenerator:\n- name: web\n  literals: [A=on, B=on]\n", field: "data.B", value: "-", want: replaced{overlay: {", B=on", ""}}},
+		"a quoted literal": {lines: "configMapGenerator:\n- name: web\n  literals:\n  - B=\"a b\"\n", field: "data.B", value: "x", want: replaced{overlay: {"a b", "x"}}},
+		"a literal goes":   {lines: "configMapGenerator:\n- name: web\n  literals: [A=on, B=on]\n", field: "data.B", value: "-", want: replaced{overlay: {", B=on", ""}}},
+		"a new literal":    {lines: "configMapGenerator:\n- name: web\n  literals:\n  - A=on\n", field: "data.B", value: "x", want: replaced{overlay: {"A=on\n", "A=on\n  - B=x\n"}}},
+		"a list beside the dash goes": {
+			files: files{base: "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\nspec:\n  template:\n    spec:\n      containers:\n      - args: [a]\n        name: main\n"},
+			field: container + "args", value: "-", want: replaced{base: {"args: [a]\n        ", ""}},
+		},
 		"a renamed container": {field: container + "name", value: "shop", want: replaced{base: {"name: main", "name: shop"}}},
 		"a new first item": {
 			field: container + "env", value: "[{name: B}, {name: A, value: a}]", want: replaced{base: {"- name: A", "- name: B\n        - name: A"}},
