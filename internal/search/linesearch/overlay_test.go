@@ -69,6 +69,7 @@ func editOverlay(t *testing.T, lines string, all files, kind, lineEnd string, st
 }
 
 func TestOverlayTakesTheEdit(t *testing.T) {
+	const external = "apiVersion: example.test/v1\nkind: ExternalSecret\nmetadata:\n  name: web\n"
 	const (
 		start    = "resources:\n- ../base\n"
 		newFile  = "prod/deployment-web-patch.yaml"
@@ -228,6 +229,16 @@ func TestOverlayTakesTheEdit(t *testing.T) {
 			kind: "Service", files: files{base: service + "  - port: 80\n"}, steps: steps{{"spec.ports[0].port", "81"}},
 			want: files{
 				overlay: start + "patches:\n- path: service-web-patch.yaml\n", "prod/service-web-patch.yaml": service + "  - port: 80\n    $patch: delete\n  - port: 81\n",
+			},
+		},
+		"an inline patch, since git may ignore its file": {
+			kind: "ExternalSecret", files: files{base: external}, steps: steps{{"text", "a"}},
+			want: files{overlay: start + "patches:\n- patch: |-\n" + indented(external+"text: a\n", 4)},
+		},
+		"but a file for a text whose last line break would be lost": {
+			kind: "ExternalSecret", files: files{base: external}, steps: steps{{"text", `"a\nb\n"`}},
+			want: files{
+				overlay: start + "patches:\n- path: externalsecret-web-patch.yaml\n", "prod/externalsecret-web-patch.yaml": external + "text: |\n  a\n  b\n",
 			},
 		},
 		"a generated ConfigMap": {

@@ -116,8 +116,10 @@ func (a attempt) newPatchesFor(own *document, object baseName, index int) []cand
 	others := own.patchEntries()
 	entry, created := map[string]any{"patch": strings.TrimSuffix(string(text), "\n")}, Texts{}
 	hasFile := slices.ContainsFunc(others, func(other patchEntry) bool { return other.file != "" })
-	if hasFile || len(others) == 0 {
-		name := a.newPatchName(object, others)
+	name := a.newPatchName(object, others)
+	mayBeIgnored := strings.Contains(name, "secret") // A .gitignore often has *secret*.yaml, which matches an ExternalSecret's patch.
+	prefersFile := (hasFile || len(others) == 0) && !mayBeIgnored
+	if prefersFile || endsInBlock(text) {
 		entry = map[string]any{"path": name}
 		if bytes.Contains(a.text(own.file), []byte("\r\n")) {
 			text = bytes.ReplaceAll(text, []byte("\n"), []byte("\r\n"))
@@ -135,6 +137,13 @@ func (a attempt) newPatchesFor(own *document, object baseName, index int) []cand
 		return []candidate{byName, byTarget}
 	}
 	return []candidate{byTarget, byName}
+}
+
+// endsInBlock reports whether the last line break of a patch is part of a string. Kustomize trims it off an inline patch.
+func endsInBlock(patch []byte) bool {
+	whole, _ := values.DecodeObject("", patch) // The render reports a patch that is no YAML.
+	trimmed, _ := values.DecodeObject("", bytes.TrimSpace(patch))
+	return !values.Equal(whole, trimmed)
 }
 
 // newPatchText returns a patch with only the object's name and the changed field, and the candidate that has written that field.
