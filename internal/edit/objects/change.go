@@ -147,7 +147,11 @@ func (a *appChange) stepAfterOtherList(w wantedObject) string {
 	if a.Chart == nil {
 		return "edit " + a.Argo.Source() + " by hand"
 	}
-	return "put a new item where the template " + w.template + " prints the items of its values"
+	step := "put a new item where the template " + w.template + " prints the items of its values"
+	if w.isMerged {
+		return step + ", with a patch of --type json"
+	}
+	return step
 }
 
 // whyNotPreviewed says why the preview of an edit lacks the objects of an app without a chart, and what to do.

@@ -144,7 +144,7 @@ func (a *appChange) dropRefused(ctx context.Context, wanted []wantedObject) (all
 			return nil, err
 		}
 		for _, field := range masked {
-			a.outcome.Missed = append(a.outcome.Missed, w.missed(field, "its value is a secret, or is random; refer to a Secret instead"))
+			a.outcome.Missed = append(a.outcome.Missed, w.missedAsMasked(field))
 		}
 		if rest, isWanted := w.without(masked); isWanted {
 			allowed = append(allowed, rest)

@@ -74,8 +74,8 @@ func CompleteObjects(ctx context.Context, repo appedit.Repo, namespace, typed st
 	}
 	kind, _, _ := strings.Cut(typed, "/")
 	for _, t := range f.objects(refs, name.HasKindOf) {
-		if strings.HasPrefix(t.Object.ID.Name, name.Name) {
-			names = append(names, kind+"/"+t.Object.ID.Name)
+		if lasting := workload.WithoutHash(t.Object.ID); strings.HasPrefix(lasting, name.Name) {
+			names = append(names, kind+"/"+lasting)
 		}
 	}
 	slices.Sort(names)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/objectpatch"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
@@ -41,7 +42,30 @@ func Patch(ctx context.Context, repo appedit.Repo, request PatchRequest) (*apped
 		}
 		wanted = append(wanted, patched)
 	}
-	return changeObjects(ctx, repo, wanted, changeRequest{EditRequest: request.EditRequest, keepGoing: request.KeepGoing})
+	change := changeRequest{EditRequest: request.EditRequest, keepGoing: request.KeepGoing}
+	edits, err := changeObjects(ctx, repo, wanted, change)
+	isReached := err == nil && len(edits.Objects.Missed) == 0
+	if isReached || !request.Patch.LeavesOrderOpen() {
+		return edits, err
+	}
+	// A strategic merge puts new items first, and sorts the others as the patch lists them. Not every app can render that.
+	if reordered, differs := inOldOrder(wanted); differs {
+		return changeObjects(ctx, repo, reordered, change)
+	}
+	return edits, err
+}
+
+// inOldOrder applies workload.InOldOrder to some wanted objects, and reports whether that moves an item.
+func inOldOrder(wanted []wantedObject) (reordered []wantedObject, differs bool) {
+	for _, w := range wanted {
+		if w.refusal == "" {
+			after := workload.InOldOrder(w.want.Before, w.want.After)
+			differs = differs || !values.Equal(after, w.want.After)
+			w.want.After = after
+		}
+		reordered = append(reordered, w)
+	}
+	return reordered, differs
 }
 
 // patchedBy returns the object as a patch leaves it.
@@ -56,14 +80,15 @@ func (t Target) patchedBy(ctx context.Context, patch objectpatch.Patch) (wantedO
 	if err != nil {
 		return wantedObject{}, err
 	}
+	t.restoreName(after)
 	if !isSameObject(t.Object.Tree, after) {
 		return wantedObject{}, errors.New("apiVersion, kind, name and namespace say which object this is; leave them out of the patch")
 	}
-	wanted := wantedObject{Target: t, want: t.wantAs(after)}
+	wanted := wantedObject{Target: t, want: t.wantAs(after), isMerged: patch.LeavesOrderOpen()}
 	if changed := len(wanted.want.Fields()); changed > keysearch.MaxFields {
 		return wantedObject{}, fmt.Errorf("the patch changes %d fields; change at most %d at once", changed, keysearch.MaxFields)
 	}
-	if patch.Contains(urlmask.Mask) || patch.CopiesValues() {
+	if patch.Contains(urlmask.Mask) || patch.HasOperations() {
 		if err := t.checkMasks(ctx, patch); err != nil {
 			return wantedObject{}, err
 		}
@@ -74,8 +99,21 @@ func (t Target) patchedBy(ctx context.Context, patch objectpatch.Patch) (wantedO
 	return wanted, nil
 }
 
-// checkMasks returns an error if a patch would write a mask that was copied from our output, or would copy a masked value to
-// another field.
+// restoreName gives a patched object its rendered name and namespace, if the patch has only spelled them in another way. A patch
+// file often has the name without its hash, or the namespace that the object gets from its app.
+func (t Target) restoreName(patched map[string]any) {
+	metadata := kubefields.NestedMap(patched, "metadata")
+	if metadata["name"] == workload.WithoutHash(t.Object.ID) {
+		metadata["name"] = t.Object.ID.Name
+	}
+	hasOwnNamespace := kubefields.NestedString(t.Object.Tree, "metadata", "namespace") != ""
+	if !hasOwnNamespace && metadata["namespace"] == t.namespace() {
+		delete(metadata, "namespace")
+	}
+}
+
+// checkMasks returns an error if a patch would write a mask that was copied from our output, or would give a masked value
+// another field or name, under which it may not be masked.
 func (t Target) checkMasks(ctx context.Context, patch objectpatch.Patch) error {
 	shown, err := t.app.shown(ctx, t.Object)
 	if err != nil {

@@ -3,10 +3,12 @@ package objects
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -23,6 +25,8 @@ type wantedObject struct {
 	refusal finding.Advice
 	// replaced is a masked field to which the saved text gives another value, or nil.
 	replaced treediff.Path
+	// isMerged is true if a strategic merge has chosen the places of the wanted list items.
+	isMerged bool
 	// mirrors is set if the object's images are to move. Each of them then moves whether or not the others can.
 	mirrors workload.Mirrors
 }
@@ -91,4 +95,14 @@ func (w wantedObject) without(fields []treediff.Path) (rest wantedObject, isWant
 // missed returns the record of a field that is not set. If the field is nil, the reason holds for the whole object.
 func (w wantedObject) missed(field treediff.Path, reason string) appedit.MissedField {
 	return appedit.MissedField{ObjectName: w.objectName(), Field: w.app.shownPath(field), Reason: reason, Images: w.imagesToMove(field)}
+}
+
+// missedAsMasked returns the record of a field that is not set because its value is masked.
+func (w wantedObject) missedAsMasked(field treediff.Path) appedit.MissedField {
+	helm := slices.IndexFunc(field, func(step treediff.Step) bool { return step.Key == "helm" })
+	isInlineValue := helm >= 0 && slices.Contains([]string{"values", "valuesObject", "parameters"}, keyAt(field, helm+1))
+	if isInlineValue && w.Object.ID.Kind == argocd.Kind {
+		return w.missed(field, "only the child app's chart tells which inline values are secrets; change them in that app, with kubectl apl values")
+	}
+	return w.missed(field, "its value is a secret, or is random; refer to a Secret instead")
 }

@@ -111,9 +111,12 @@ func syntaxError(name string, err error) error {
 // Contains reports whether a text stands in the patch.
 func (p Patch) Contains(text string) bool { return bytes.Contains(p.text, []byte(text)) }
 
-// CopiesValues reports whether the patch gives a field the value of another one.
-func (p Patch) CopiesValues() bool {
-	return slices.ContainsFunc(p.operations, func(op jsonpatch.Operation) bool { return op.Kind() == "copy" || op.Kind() == "move" })
+// HasOperations reports whether the patch is a list of operations. Only those can move or copy a value, or rename a list item.
+func (p Patch) HasOperations() bool { return p.patchType == JSON }
+
+// LeavesOrderOpen reports whether the library, and not the patch, decides where the items of a merged list stand.
+func (p Patch) LeavesOrderOpen() bool {
+	return p.patchType == Strategic && !p.Contains("$setElementOrder/")
 }
 
 // Apply returns a patched copy of an object.
@@ -142,13 +145,23 @@ func (p Patch) applyStrategic(object map[string]any, original []byte) (map[strin
 	kind := kubefields.NestedString(object, "kind")
 	typed, _ := apitypes.New(schema.FromAPIVersionAndKind(kubefields.NestedString(object, "apiVersion"), kind), 0)
 	if typed != nil {
-		return decodeResult(strategicpatch.StrategicMergePatch(original, p.text, typed))
+		return decodeResult(mergeStrategically(original, p.text, typed))
 	}
 	if at := needsStrategy(nil, p.fields, object); at != nil {
 		const format = "a %s has no strategic merge for %s; add --type merge to replace all of it, or use --type json to change one item"
 		return nil, fmt.Errorf(format, kind, at)
 	}
 	return decodeResult(jsonpatch.MergePatch(original, p.text))
+}
+
+// mergeStrategically calls the library, which panics if the merge key of an item is a map or a list.
+func mergeStrategically(original, patch []byte, typed any) (patched []byte, err error) {
+	defer func() {
+		if recover() != nil {
+			err = errors.New("a list item has a map or a list in place of its name")
+		}
+	}()
+	return strategicpatch.StrategicMergePatch(original, patch, typed)
 }
 
 // needsStrategy returns the path of a directive in a patch, or of a list that would replace items of the object. It returns nil
@@ -169,14 +182,14 @@ func needsStrategy(at values.Path, patch, object map[string]any) values.Path {
 
 var (
 	directive = regexp.MustCompile(`^\$(patch$|retainKeys$|setElementOrder/|deleteFromPrimitiveList/)`)
-	// quotedValues matches the maps and lists in an error of a library.
-	quotedValues = regexp.MustCompile(`(?s)(map)?\[.*\]`)
+	// quotedValues matches the maps and lists in an error of a library, and the value of an unknown $patch.
+	quotedValues = regexp.MustCompile(`(?s)(unknown patch type: ).*|(?:map)?\[.*\]`)
 )
 
 // decodeResult takes the results of a library that has applied a patch.
 func decodeResult(patched []byte, err error) (object map[string]any, _ error) {
 	if err != nil {
-		return nil, fmt.Errorf("the patch does not apply: %s; compare it with the object", quotedValues.ReplaceAllString(err.Error(), "…"))
+		return nil, fmt.Errorf("the patch does not apply: %s; compare it with the object", quotedValues.ReplaceAllString(err.Error(), "${1}…"))
 	}
 	if kubejson.Unmarshal(patched, &object) != nil {
 		return nil, errors.New("the patch replaces the whole object; name a field")

@@ -55,6 +55,20 @@ func TestMatch(t *testing.T) {
 	}
 }
 
+func TestWithoutHash(t *testing.T) {
+	for id, want := range map[manifest.ID]string{
+		{Kind: "ConfigMap", Name: "web-2748f727mg"}:                        "web",
+		{Kind: "Secret", Name: "web-tls-2748f727mg"}:                       "web-tls",
+		{Kind: "ConfigMap", Name: "web-dashboards"}:                        "web-dashboards",
+		{Kind: "Service", Name: "web-2748f727mg"}:                          "web-2748f727mg",
+		{Group: "example.test", Kind: "ConfigMap", Name: "web-2748f727mg"}: "web-2748f727mg",
+	} {
+		if got := workload.WithoutHash(id); got != want {
+			t.Errorf("WithoutHash(%v) = %q, want %q", id, got, want)
+		}
+	}
+}
+
 const objects = `
 {apiVersion: apps/v1, kind: DaemonSet, metadata: {name: agent}, spec: {template: {
   metadata: {annotations: {kubectl.kubernetes.io/default-container: b, sidecar.opentelemetry.io/inject: logs}},

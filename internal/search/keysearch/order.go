@@ -1,8 +1,7 @@
 package keysearch
 
 import (
-	"slices"
-
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -40,11 +39,8 @@ func itemsAt(object map[string]any, list treediff.Path) []any {
 }
 
 // isUnordered reports whether the place of an item means nothing in a list. A chart puts the user's items where it likes in such
-// a list, and a Kustomize patch puts its own first. workload.CheckVariableOrder guards the variables that refer to others.
-func isUnordered(list treediff.Path) bool {
-	names := []string{"env", "volumes", "volumeMounts", "ports", "tolerations", "imagePullSecrets", "hostAliases", "topologySpreadConstraints"}
-	return slices.Contains(names, list[len(list)-1].Key)
-}
+// a list, and a Kustomize patch puts its own first.
+func isUnordered(list treediff.Path) bool { return workload.IsUnordered(list[len(list)-1].Key) }
 
 // hasSameItems reports whether a rendered list has the wanted items in their order, and no others. An item that has a name can
 // differ in its fields, and a flag in its value, since one key can reach several fields.
