@@ -29,6 +29,9 @@ func Retag(ctx context.Context, repo appedit.Repo, request SetRequest) (*appedit
 	if err := checkRetags(retags, targets, missed); err != nil {
 		return nil, err
 	}
+	if repo.File != "" { // The other apps need not read that file.
+		targets = inAppsThatRun(retags, targets)
+	}
 	var wanted []wantedObject
 	var running []appedit.ObjectName
 	for _, t := range targets {
@@ -96,6 +99,18 @@ func checkRetags(retags []workload.Retag, targets []Target, missed []appedit.Mis
 		return finding.Errorf("no container of the targets runs %s%s", retag.Image, hint)
 	}
 	return nil
+}
+
+// inAppsThatRun returns the targets of the apps that run any version of a retagged image.
+func inAppsThatRun(retags []workload.Retag, targets []Target) []Target {
+	runsImage := map[*renderedApp]bool{}
+	for _, t := range targets {
+		for _, c := range promotion.ContainersOf(t.Object) {
+			isRetagged := slices.ContainsFunc(retags, func(retag workload.Retag) bool { return retag.Image.Repository() == c.Image.Repository() })
+			runsImage[t.app] = runsImage[t.app] || isRetagged
+		}
+	}
+	return group.Where(targets, func(t Target) bool { return runsImage[t.app] })
 }
 
 // retaggedImages returns the new image of each container that a retag matches.
