@@ -13,7 +13,7 @@ import (
 // withPodTemplates replaces each such Rollout that the user has named by its Deployment.
 func withPodTemplates(targets []Target) ([]Target, error) {
 	for i, t := range targets {
-		name := workload.WorkloadRef(t.Object)
+		name := workload.TemplateSource(t.Object)
 		if name == "" || t.isImplied {
 			continue
 		}
@@ -29,7 +29,7 @@ func withPodTemplates(targets []Target) ([]Target, error) {
 
 // podTemplate returns the workload from which a Rollout takes its template, and reports whether the same app renders one.
 func (t Target) podTemplate() (Target, bool) {
-	if workload.WorkloadRef(t.Object) == "" {
+	if workload.TemplateSource(t.Object) == "" {
 		return Target{}, false
 	}
 	for _, source := range t.app.objects(workload.Is) {

@@ -136,8 +136,8 @@ func replicaCount(value any) *int {
 // IsRollout reports whether objects of a kind are Rollouts of Argo Rollouts.
 func IsRollout(id manifest.ID) bool { return id.Kind == "Rollout" && id.Group == "argoproj.io" }
 
-// WorkloadRef returns the KIND/NAME from which a Rollout takes the template of its pods, or "" for any other object.
-func WorkloadRef(o manifest.Object) string {
+// TemplateSource returns the KIND/NAME from which a Rollout takes the template of its pods, or "" for any other object.
+func TemplateSource(o manifest.Object) string {
 	source := kubefields.NestedMap(o.Tree, "spec", "workloadRef")
 	if !IsRollout(o.ID) || source == nil {
 		return ""
@@ -148,5 +148,5 @@ func WorkloadRef(o manifest.Object) string {
 // RunsPodsOf reports whether a Rollout takes the template of its pods from a workload of its namespace. The Rollout then has the
 // number of pods, and each replica of that workload is a pod outside the Rollout.
 func RunsPodsOf(rollout manifest.Object, id manifest.ID) bool {
-	return WorkloadRef(rollout) == NameOf(id)
+	return TemplateSource(rollout) == NameOf(id)
 }
