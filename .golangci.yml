@@ -69,6 +69,7 @@ linters:
             - "!**/internal/model/anchors/anchors.go"
             - "!**/pkg/treediff/structure.go"
             - "!**/internal/model/manifest/split.go"
+            - "!**/internal/kube/objectpatch/objectpatch.go"
           deny:
             - {pkg: go.yaml.in/yaml, desc: *confined}
             - {pkg: k8s.io/apimachinery/pkg/util/yaml, desc: *confined}
