@@ -17,7 +17,8 @@ import (
 func BenchmarkPatch(b *testing.B) {
 	const patch = `{"spec":{"template":{"spec":{"containers":[{"name":"main","image":"shop:v3"}]}}}}`
 	chart := previewtest.Chart("web", "tag: v2\n", webAs("web", "shop:{{ .Values.tag }}"))
-	chart["apps/prod.yaml"] = teamApplication("prod", folderSource("web"))
+	chart["values/prod.yaml"] = "tag: v2\n"
+	chart["apps/prod.yaml"] = teamApplication("prod", folderSource("web, helm: {valueFiles: [/values/prod.yaml]}"))
 	for name, files := range map[string]map[string]string{"Overlay": overlayFiles("staging", "prod"), "Chart": chart} {
 		b.Run(name, func(b *testing.B) {
 			repo := gittest.New(b)
