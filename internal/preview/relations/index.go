@@ -31,6 +31,7 @@ type index struct {
 	offers    concurrent.Cache[*graph.Node, []references.Offer]
 	mentioned concurrent.Cache[mention, bool]
 	inFiles   concurrent.Cache[sideWord, []string]
+	appliers  concurrent.Cache[destination, appliers]
 	// addedCustom caches the results of addedResources.
 	addedCustom concurrent.Cache[*graph.Pair, []addedResource]
 

@@ -25,10 +25,7 @@ func (x *index) sharedObjects(ctx context.Context, p *graph.Pair) (problems []Pr
 	if p.After.Guessed || len(edits) == 0 {
 		return nil
 	}
-	for _, other := range x.neighbours(p) {
-		if !x.groups.shareArgoCD(p, other) || other.Node().Guessed {
-			continue
-		}
+	for _, other := range x.possibleAppliers(ctx, p, edits) {
 		for _, e := range edits {
 			// A change of one app does not render all apps of its namespace.
 			isWorthRender := e.Change == manifest.Added || x.synced[other] != nil || x.mentions(other, e.ID.Name)
@@ -38,6 +35,61 @@ func (x *index) sharedObjects(ctx context.Context, p *graph.Pair) (problems []Pr
 		}
 	}
 	return problems
+}
+
+// destination is one cluster of one Argo CD.
+type destination struct{ group, cluster string }
+
+// appliers tells which known apps of one destination can apply an object. It holds indexes of Change.Pairs.
+type appliers struct {
+	// byID holds the compared apps by the objects that they have on either side.
+	byID map[manifest.ID][]int
+	// notCompared holds the apps whose objects are not known yet.
+	notCompared []int
+}
+
+// possibleAppliers returns the other known apps of an app's Argo CD and cluster, in their order. It leaves out each compared app
+// that has none of the edited objects.
+func (x *index) possibleAppliers(ctx context.Context, p *graph.Pair, edits []syncrisk.Edit) (others []*graph.Pair) {
+	all := x.appliers.Get(x.destinationOf(p), func() appliers { return x.findAppliers(ctx, x.destinationOf(p)) })
+	indexes := slices.Clone(all.notCompared)
+	for _, e := range edits {
+		indexes = append(indexes, all.byID[e.ID]...)
+	}
+	slices.Sort(indexes)
+	for _, i := range slices.Compact(indexes) {
+		if x.areNeighbours(p, x.Pairs[i]) {
+			others = append(others, x.Pairs[i])
+		}
+	}
+	return others
+}
+
+func (x *index) destinationOf(p *graph.Pair) destination {
+	return destination{group: x.groups.of[p], cluster: p.Node().Cluster()}
+}
+
+func (x *index) findAppliers(ctx context.Context, at destination) appliers {
+	found := appliers{byID: map[manifest.ID][]int{}}
+	var compared []int
+	for i, p := range x.Pairs {
+		switch {
+		case p.Node().Guessed, p.Node().Destination() == nil, x.destinationOf(p) != at:
+		case x.synced[p] == nil:
+			found.notCompared = append(found.notCompared, i)
+		default:
+			compared = append(compared, i)
+		}
+	}
+	if len(compared) == 1 { // It is the app that asks, and parsing its objects would be in vain.
+		return found
+	}
+	for _, i := range compared {
+		for _, o := range slices.Concat(x.objectsOf(ctx, x.Pairs[i], x.Apps.Base), x.objectsOf(ctx, x.Pairs[i], x.Apps.Work)) {
+			found.byID[o.ID] = append(found.byID[o.ID], i)
+		}
+	}
+	return found
 }
 
 // sharedWith returns the problem of an edited object that another app applies too. If the object is not new in its app, that is
