@@ -44,7 +44,7 @@ func (a *App) PlaceOf(file string) Place {
 		return a.placeOfField(render.ToolKustomize, inlineValues)
 	}
 	place := a.placeWith(file, valueFile, a.readersOfFile(file))
-	slices.Sort(place.Apps)
+	place.Apps = slices.Sorted(slices.Values(place.Apps))
 	place.Obstacle = obstacleOf(n, a.Input, file, true)
 	if slices.ContainsFunc(a.Input.Overrides, func(f render.File) bool { return f.Name == file }) {
 		place.Obstacle = isOverrideFile

@@ -122,7 +122,7 @@ func (a *App) placeOfGenerator(file string) Place {
 			}
 		}
 	}
-	place := a.placeWith(file, generatorValue, readers)
+	place := a.placeWith(file, generatorValue, newReaderList(readers...))
 	place.isOwn = !isInSet || ownsManifest(set, values.PathOf("spec", "template", "spec", "destination"))
 	place.Obstacle = obstacleOf(a.Pair.After, a.Input, file, true)
 	if !set.After.UpdatesApps() {

@@ -46,6 +46,8 @@ type Index struct {
 	owned map[*graph.Pair][]*App
 	// byPair holds the sources of each Application, also of one that is only assumed to exist.
 	byPair *concurrent.Cache[*graph.Pair, []*App]
+	// readerLists caches the results of readerListOf.
+	readerLists *concurrent.Cache[readFile, readerList]
 }
 
 // App is one source of an Application. An Application or a set that yields no source is an App too, which fails to load.
@@ -113,6 +115,7 @@ func (x *Index) find(ctx context.Context, replaced map[string][]byte) (_ *Index,
 func (x *Index) listKnown() {
 	x.owned = map[*graph.Pair][]*App{}
 	x.byPair = &concurrent.Cache[*graph.Pair, []*App]{}
+	x.readerLists = &concurrent.Cache[readFile, readerList]{}
 	for _, p := range x.found.Map.Deployed() {
 		if !p.After.Guessed {
 			x.Apps = append(x.Apps, x.appsOf(p)...)

@@ -25,7 +25,7 @@ type Place struct {
 	Field string `json:"field,omitempty"`
 	// Line is that of a value in the generator of an ApplicationSet, or 0 for any other place.
 	Line int `json:"line,omitempty"`
-	// Apps holds all apps that read the place.
+	// Apps holds all apps that read the place. Other places can share the slice.
 	Apps []string `json:"apps"`
 	// UnknownAppsOf names an ApplicationSet whose apps for the clusters that git does not show read the place too.
 	UnknownAppsOf string `json:"unknownAppsOf,omitempty"`
@@ -180,7 +180,7 @@ func helmOptions(c rendered.Chart) map[string]any {
 }
 
 func (a *App) placeOfFile(c rendered.Chart, file string, kind placeKind) Place {
-	readers := []*App{a}
+	readers := newReaderList(a)
 	isOfWorkTree := a.reads(file)
 	if isOfWorkTree {
 		readers = a.readersOfValues(file)
@@ -222,7 +222,7 @@ func (a *App) placeOfField(field string, kind placeKind) Place {
 			readers = append(readers, a.index.appsOf(other)...)
 		}
 	}
-	place := a.placeWith(n.File, kind, readers)
+	place := a.placeWith(n.File, kind, newReaderList(readers...))
 	place.Field = field
 	text, _ := n.Side.Tree.ReadFile(n.File) // A missing file has no manifest.
 	switch override := overrideOf(a.Input, field); {

@@ -13,14 +13,54 @@ import (
 
 // This file gives the readers of the map the names of apps.
 
+// readerList holds the apps that read a place. All apps that read a file share one list, so nothing modifies it.
+type readerList struct {
+	apps []*App
+	// distinct holds the first app of each name, and names holds those names.
+	distinct []*App
+	names    []string
+}
+
+func newReaderList(apps ...*App) readerList {
+	list := readerList{apps: slices.Clip(apps)}
+	for _, same := range group.By(apps, func(a *App) string { return a.Name }) {
+		list.distinct = append(list.distinct, same[0])
+		list.names = append(list.names, same[0].Name)
+	}
+	list.names = slices.Clip(list.names)
+	return list
+}
+
+// with returns the list with further apps at its end.
+func (l readerList) with(apps []*App) readerList {
+	if len(apps) == 0 {
+		return l
+	}
+	return newReaderList(slices.Concat(l.apps, apps)...)
+}
+
+// readFile identifies a readerList. The map only adds readers, so a list is current while their count stays the same.
+type readFile struct {
+	name    string
+	readers int
+}
+
 // ReadersOf returns the apps of all kinds that read a file. A kustomization with several helmCharts gives way to those of them
-// that take values from the file.
-func (x *Index) ReadersOf(file string) (apps []*App) {
+// that take values from the file. The caller must not modify the result.
+func (x *Index) ReadersOf(file string) []*App { return x.readerListOf(file).apps }
+
+func (x *Index) readerListOf(file string) readerList {
+	readers := x.found.Map.Readers(file)
+	return x.readerLists.Get(readFile{file, len(readers)}, func() readerList { return newReaderList(x.appsAmong(readers, file)...) })
+}
+
+// appsAmong returns the apps for the map's readers of a file.
+func (x *Index) appsAmong(readers []assume.Reader, file string) (apps []*App) {
 	takesValues := func(entry *App) bool {
 		isSlot := slices.ContainsFunc(entry.chart.Slots, func(s render.Slot) bool { return s.Name == file })
 		return isSlot || file == path.Join(entry.chart.Folder, render.DefaultsFile)
 	}
-	for _, reader := range x.found.Map.Readers(file) {
+	for _, reader := range readers {
 		for _, a := range x.appsOf(reader.Pair) {
 			switch entries := group.Where(a.Kustomized, takesValues); {
 			case reader.Input != nil && reader.Input != a.Input:
@@ -39,15 +79,15 @@ func (a *App) SetsThatFit(file string) []string { return a.index.found.Map.SetsT
 
 // readersOfFile returns the readers of one of the app's files. An assumed overlay that makes an equal Application from the app's
 // manifest has no app of its own on the map, so that overlay counts as a reader.
-func (a *App) readersOfFile(file string) []*App {
-	readers := a.index.ReadersOf(file)
+func (a *App) readersOfFile(file string) readerList {
+	readers := a.index.readerListOf(file)
 	if written, _ := a.Pair.After.Written(); written == nil {
 		return readers
 	}
 	for _, other := range a.index.found.Map.AlsoMadeFrom(a.Pair) {
 		isAssumedOverlay := other.After.IsOnDemand && other.StandsFor == nil
 		if isAssumedOverlay && len(other.After.Children) > 0 {
-			readers = append(readers, a.index.appsOf(other)...)
+			readers = readers.with(a.index.appsOf(other))
 		}
 	}
 	return readers
@@ -55,26 +95,22 @@ func (a *App) readersOfFile(file string) []*App {
 
 // readersOfValues returns the readers of one of the app's value files. Git does not show the other value files of an assumed app, so
 // one that reads an own file of the app counts for the lower ones too.
-func (a *App) readersOfValues(file string) []*App {
+func (a *App) readersOfValues(file string) readerList {
 	readers := a.readersOfFile(file)
 	if a.Input.Tool != render.ToolHelm || a.owns(file) {
 		return readers
 	}
 	lacksSource := func(reader *App) bool { return reader.IsAssumed() && reader.Input == nil }
 	for _, own := range a.ownValueFiles() {
-		readers = append(readers, group.Where(a.index.ReadersOf(own), lacksSource)...)
+		readers = readers.with(group.Where(a.index.ReadersOf(own), lacksSource))
 	}
 	return readers
 }
 
 // placeWith returns a place of the app that some apps read.
-func (a *App) placeWith(file string, kind placeKind, readers []*App) Place {
-	place := Place{File: file, kind: kind, isOwn: a.owns(file), readers: readers}
-	for _, reader := range readers {
-		if slices.Contains(place.Apps, reader.Name) {
-			continue
-		}
-		place.Apps = append(place.Apps, reader.Name)
+func (a *App) placeWith(file string, kind placeKind, readers readerList) Place {
+	place := Place{File: file, Apps: readers.names, kind: kind, isOwn: a.owns(file), readers: readers.apps}
+	for _, reader := range readers.distinct {
 		switch root := reader.Pair.Root(); {
 		case reader.Name == a.Name:
 		case reader.Pair == a.Pair, !reader.IsAssumed():

@@ -80,7 +80,7 @@ func (a *App) layersOf(c rendered.Chart, parsed []render.Layer, merged map[strin
 		layers = append(layers, Layer{Layer: layer, Place: place})
 	}
 	for _, layer := range located {
-		place := a.placeWith(layer.File, parameters, []*App{a})
+		place := a.placeWith(layer.File, parameters, newReaderList(a))
 		place.Obstacle = "it is a file parameter"
 		if layer.Field == render.FieldParameters {
 			place = a.placeOfField(layer.Field, parameters)
