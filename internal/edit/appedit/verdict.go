@@ -165,14 +165,12 @@ func (e *Edits) refuseFailures(allowImmutable bool) {
 	if len(valid) == 0 {
 		return
 	}
+	editOf := map[*result.App]*EditResult{}
+	for _, edited := range valid {
+		editOf[e.effectOn(edited)] = edited
+	}
 	for i, entry := range e.Effect.Apps {
-		blamed := valid[0] // It takes the blame for an app that was not edited.
-		for _, edited := range valid {
-			isSameApp := e.effectOn(edited) == &e.Effect.Apps[i]
-			if isSameApp {
-				blamed = edited
-			}
-		}
+		blamed := cmp.Or(editOf[&e.Effect.Apps[i]], valid[0]) // The first takes the blame for an app that was not edited.
 		blamed.add(slices.Concat(failedRender(blamed.After, entry), refusals(blamed.After, entry, allowImmutable)))
 	}
 }
