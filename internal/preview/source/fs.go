@@ -111,7 +111,7 @@ func (t *Tree) Stat(name string) (fs.FileInfo, error) {
 
 // Lstat is like Stat, but describes a symbolic link itself.
 func (t *Tree) Lstat(name string) (fs.FileInfo, error) {
-	if e, ok := t.files[name]; ok {
+	if e, ok := t.file(name); ok {
 		return &file{tree: t, name: name, real: name, entry: e}, nil
 	}
 	return t.Stat(name)
@@ -119,7 +119,7 @@ func (t *Tree) Lstat(name string) (fs.FileInfo, error) {
 
 // ReadLink returns the target of a symbolic link. The path must not lead through another link.
 func (t *Tree) ReadLink(name string) (string, error) {
-	e := t.files[name]
+	e, _ := t.file(name)
 	if e.kind != fs.ModeSymlink {
 		return "", &fs.PathError{Op: "readlink", Path: name, Err: fs.ErrInvalid}
 	}

@@ -12,13 +12,14 @@ func (t *Tree) With(files map[string][]byte) *Tree {
 	if len(files) == 0 {
 		return t
 	}
-	entries := maps.Clone(t.files)
+	replaced := map[string]entry{}
+	maps.Copy(replaced, t.replaced)
 	contents := make(map[string][]byte, len(files))
 	hasSamePaths := true
 	for name, data := range files {
-		old, exists := entries[name]
+		old, exists := t.file(name)
 		hasSamePaths = hasSamePaths && exists && old.kind != submodule
-		entries[name] = entry{id: blobID(data)}
+		replaced[name] = entry{id: blobID(data)}
 		contents[name] = bytes.Clone(data)
 	}
 	read := func(name string, e entry) ([]byte, error) {
@@ -28,8 +29,10 @@ func (t *Tree) With(files map[string][]byte) *Tree {
 		return t.read(name, e)
 	}
 	if hasSamePaths {
-		return &Tree{files: entries, paths: t.paths, folders: t.folders, read: read, note: t.note}
+		return &Tree{files: t.files, replaced: replaced, paths: t.paths, folders: t.folders, read: read, note: t.note}
 	}
+	entries := maps.Clone(t.files)
+	maps.Copy(entries, replaced)
 	overlaid := newTree(entries, read)
 	overlaid.note = t.note
 	return overlaid

@@ -220,8 +220,9 @@ func (r *Repo) Close() {
 // their cache into the work tree, so it leaves out those folders unless the base has them.
 func (r *Repo) Changed() (paths []string) {
 	before, after := r.Base.Tree.files, r.Work.Tree.files
-	for name, e := range before {
-		if after[name] != e {
+	for name := range before {
+		was, _ := r.Base.Tree.file(name)
+		if is, _ := r.Work.Tree.file(name); is != was {
 			paths = append(paths, name)
 		}
 	}

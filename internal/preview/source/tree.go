@@ -39,7 +39,9 @@ type entry struct {
 // Tree is the files of a repo at one revision. It follows symbolic links only inside the repo, and refuses files over
 // 10 MiB. It implements fs.ReadFileFS, fs.ReadDirFS, fs.StatFS and fs.ReadLinkFS.
 type Tree struct {
-	files   map[string]entry
+	// files can be shared with other trees. An entry in replaced takes the place of the one of the same name in files.
+	files, replaced map[string]entry
+
 	paths   []string
 	folders map[string][]string // the paths in each folder
 	read    func(name string, e entry) ([]byte, error)
@@ -80,6 +82,14 @@ func (t *Tree) Paths() []string { return slices.Clone(t.paths) }
 func (t *Tree) entry(name string) (entry, bool) {
 	if _, ok := t.folders[name]; ok {
 		return entry{kind: fs.ModeDir}, true
+	}
+	return t.file(name)
+}
+
+// file returns the entry of a file, a link or a submodule.
+func (t *Tree) file(name string) (entry, bool) {
+	if e, isReplaced := t.replaced[name]; isReplaced {
+		return e, true
 	}
 	e, ok := t.files[name]
 	return e, ok
