@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/appset"
@@ -21,11 +22,12 @@ const ruleIdleTemplate = "template-not-rendered"
 
 // reportIdleTemplates names each changed template whose change shows in no app, if an app renders it with assumed values.
 // The real values may switch the changed lines on, so such an app does not count as having the same objects.
-func reportIdleTemplates(descriptions []*description) {
+func reportIdleTemplates(apps *graph.Graph, descriptions []*description) {
 	shown := map[string]bool{}
 	templates := map[*description][]string{}
+	changed := changedTemplates(apps)
 	for _, c := range descriptions {
-		templates[c] = c.changedTemplates()
+		templates[c] = c.readAmong(changed)
 		for _, file := range templates[c] {
 			shown[file] = shown[file] || c.showsChangeOf(file)
 		}
@@ -38,19 +40,20 @@ func reportIdleTemplates(descriptions []*description) {
 	}
 }
 
-// changedTemplates returns the changed templates that can make objects of an app, if both its sides have rendered.
-func (c *description) changedTemplates() (files []string) {
+// changedTemplates returns the changed templates that can make objects.
+func changedTemplates(apps *graph.Graph) []string {
+	return group.Where(apps.Changes.Paths, func(file string) bool {
+		isNeverApplied := path.Base(file) == "NOTES.txt" || strings.Contains(file, "templates/tests/") || changeset.IsDocumentation(file)
+		return !isNeverApplied && changeset.TemplatesOf(apps.Work.Tree, file) != ""
+	})
+}
+
+// readAmong returns the templates that an app reads, if both its sides have rendered.
+func (c *description) readAmong(templates []string) []string {
 	if !c.HasObjects() || len(c.After.Releases) == 0 {
 		return nil
 	}
-	read := c.Pair.ReadPaths()
-	for _, file := range c.apps.Changes.Paths {
-		isNeverApplied := path.Base(file) == "NOTES.txt" || strings.Contains(file, "templates/tests/") || changeset.IsDocumentation(file)
-		if read.Covers(file) && !isNeverApplied && changeset.TemplatesOf(c.apps.Work.Tree, file) != "" {
-			files = append(files, file)
-		}
-	}
-	return files
+	return group.Where(templates, c.Pair.ReadPaths().Covers)
 }
 
 // showsChangeOf reports whether a template prints another text after the change. Any template can include a file of helpers.

@@ -209,7 +209,7 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 		return nil, err
 	}
 	reportUnreadKeys(descriptions)
-	reportIdleTemplates(descriptions)
+	reportIdleTemplates(apps, descriptions)
 	if d.checksKeys {
 		reportOverridden(ctx, pairs, descriptions)
 	}
