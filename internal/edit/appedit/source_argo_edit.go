@@ -15,6 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -35,13 +36,31 @@ func (argoSource) edit(ctx context.Context, r Repo, a App, request EditRequest, 
 		return edit(ctx, a, request, placeInFiles(files, all))
 	}
 	r.editedApps = all.apps
-	stack, err := a.stack.WithFiles(ctx, maps.Clone(all.texts))
+	stack, err := all.appliedTo(ctx, a.stack)
 	if err != nil {
 		return nil, err
 	}
 	start := a.WithStack(stack)
 	request.Request = r.withoutMade(ctx, a, start, request.Request)
 	return edit(ctx, start, request, r.placeInStack)
+}
+
+// appliedTo returns a stack with the texts that the earlier apps have edited. It returns the same stack if its Application depends
+// on none of those, so that each of 1,000 apps does not keep a copy of all texts.
+func (b batch) appliedTo(ctx context.Context, stack *argoapps.Stack) (*argoapps.Stack, error) {
+	n := stack.App.Pair.After
+	inputs := changeset.Paths{n.File: true}
+	for _, reader := range n.Readers() {
+		inputs.Add(reader.Paths...)
+		inputs.Add(reader.Missing...)
+	}
+	for file := range b.texts {
+		isNew := !changeset.Has(n.Side.Tree, file) // A pattern in valueFiles can match it.
+		if isNew || inputs.Covers(file) {
+			return stack.WithFiles(ctx, maps.Clone(b.texts))
+		}
+	}
+	return stack, nil
 }
 
 // scope returns what the user has named for the edit.
