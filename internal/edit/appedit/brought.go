@@ -22,7 +22,8 @@ func (e *Edits) Brought() (found []finding.Finding) {
 	}
 	for _, edited := range e.Apps {
 		if edited.Changes {
-			found = slices.Concat(found, edited.Change.Findings, edited.unreadKeys())
+			found = append(found, edited.Change.Findings...)
+			found = append(found, edited.unreadKeys()...)
 		}
 	}
 	if effect, _ := e.OwnEffect(); effect != nil {

@@ -122,6 +122,8 @@ func (p *Pair) LongName() string {
 		return phrase.Join("@", p.StandsFor.LongName(), p.Variant)
 	case p.Owner != nil && p.IsOnDemand() && needsRoot:
 		return p.shortName() + "@" + p.Root().LongName()
+	case p.where == "":
+		return p.shortName()
 	}
 	return phrase.Join("@", p.shortName(), p.where)
 }
