@@ -100,12 +100,11 @@ func typedLike(old, value any) any {
 	return value
 }
 
-// sharedSteps counts the last steps in which the path of a scalar equals that of a field.
+// sharedSteps counts the last steps in which the path of a scalar equals that of a field. All steps count if a JSON patch points to
+// the field, or to a map above it, as /spec/resources does with the value limits.memory.
 func sharedSteps(d *document, leaf itempath.Leaf, field treediff.Path) (count int) {
-	parent := values.At(d.Values, leaf.At[:len(leaf.At)-1])
-	name := field[len(field)-1].Key
-	isOperation := strings.HasSuffix(kubefields.NestedString(parent, "path"), "/"+strings.ReplaceAll(name, "/", "~1"))
-	if isOperation || (name == "replicas" && leaf.At[len(leaf.At)-1].Key == "count") {
+	isCount := field[len(field)-1].Key == "replicas" && leaf.At[len(leaf.At)-1].Key == "count"
+	if isCount || d.pointsTo(leaf.At, field) {
 		return len(field)
 	}
 	for ; count < min(len(field), len(leaf.Path)); count++ {
@@ -115,7 +114,18 @@ func sharedSteps(d *document, leaf itempath.Leaf, field treediff.Path) (count in
 			break
 		}
 	}
+	isBelowValue := count < min(len(field), len(leaf.At)) && leaf.At[len(leaf.At)-1-count].Key == "value"
+	if isBelowValue && d.pointsTo(leaf.At[:len(leaf.At)-count], field[:len(field)-count]) {
+		return len(field)
+	}
 	return count
+}
+
+// pointsTo reports whether a value belongs to an operation of a JSON patch whose path ends in the last key of a field.
+func (d *document) pointsTo(value values.Path, field treediff.Path) bool {
+	operation := values.At(d.Values, value[:len(value)-1])
+	name := field[len(field)-1].Key
+	return strings.HasSuffix(kubefields.NestedString(operation, "path"), "/"+strings.ReplaceAll(name, "/", "~1"))
 }
 
 // likeness rates whether a document is about an object. It outweighs any likeness of paths.
