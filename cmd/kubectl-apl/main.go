@@ -16,6 +16,7 @@ import (
 	"k8s.io/klog/v2"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	_ "github.com/kubectl-apl/kubectl-apl/internal/lib/latecollection"
 	_ "github.com/kubectl-apl/kubectl-apl/internal/lib/notranslations"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
