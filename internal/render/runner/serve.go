@@ -17,8 +17,9 @@ const (
 	exitMemory = 3
 )
 
-// ballast is the least that the garbage collector takes for live, in bytes.
-const ballast = 40 << 20
+// ballast is the least that the garbage collector takes for live, in bytes. With more, a short command spends more time on
+// new pages of memory than it saves in collections.
+const ballast = 16 << 20
 
 // ServeJobs answers the jobs of a Pool until the input closes or a job needs too much memory, and returns an exit code. The
 // caller must then exit, since a job can still be running. Serve takes over the memory settings of the process.
