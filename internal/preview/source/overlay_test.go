@@ -33,3 +33,25 @@ func TestWith(t *testing.T) {
 		t.Error("the digests do not follow the content")
 	}
 }
+
+func TestWithTwice(t *testing.T) {
+	entries := map[string]entry{"first": {id: "1"}, "link": {kind: fs.ModeSymlink}, "kept": {id: "2"}}
+	tree := newTree(entries, func(string, entry) ([]byte, error) { return []byte("kept"), nil })
+	once := tree.With(map[string][]byte{"first": []byte("new")})
+	for _, test := range []struct {
+		file string
+		want []string
+	}{
+		{"link", []string{"first", "link"}},
+		{"added", []string{"added", "first"}},
+	} {
+		twice := once.With(map[string][]byte{test.file: []byte("new")})
+		repo := &Repo{Base: &Side{Tree: tree}, Work: &Side{Tree: twice}}
+		if diff := cmp.Diff(test.want, repo.Changed()); diff != "" {
+			t.Errorf("with %s: %s", test.file, diff)
+		}
+		if info, err := twice.Lstat(test.file); err != nil || !info.Mode().IsRegular() {
+			t.Errorf("%s is no regular file: %v", test.file, err)
+		}
+	}
+}

@@ -284,3 +284,24 @@ func TestTooManyFieldsAreRefused(t *testing.T) {
 		t.Errorf("the error is %v", err)
 	}
 }
+
+func TestTraceTriesTheValueOfAJSONPatchFirst(t *testing.T) {
+	const lines = `patches:
+- target: {name: web}
+  patch: |-
+    - op: replace
+      path: /spec/template/spec/containers/0/resources
+      value: {limits: {memory: 256Mi}}
+`
+	database := strings.NewReplacer("Deployment", "StatefulSet", "web", "database", "main", "store", "1Gi", "256Mi").Replace(web)
+	a, o := appOf(t, lines, files{base: web + "---\n" + database}, "Deployment", "\n")
+	render, renders := a.Render, 0
+	a.Render = func(ctx context.Context, edited linesearch.Texts) ([]manifest.Text, error) {
+		renders++
+		return render(ctx, edited)
+	}
+	places := a.Trace(t.Context(), o.ID, fixture.Must(itempath.Parse(memory))).Places
+	if len(places) != 1 || places[0].File != overlay || renders != 1 {
+		t.Errorf("got %v after %d renders, want a line of %s after one", places, renders, overlay)
+	}
+}
