@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -96,13 +97,11 @@ func (c *comparer) addItem(path treediff.Path, app, other field) {
 
 // hasOrder reports whether the order of a list can mean something. A patch of Kustomize moves the items that it names to the front.
 func hasOrder(path treediff.Path, app, other field) bool {
-	switch path[len(path)-1].Key {
-	case "containers", "volumes", "volumeMounts", "ports", "tolerations", "imagePullSecrets":
-		return false
-	case "env": // A variable can only refer to those before it.
+	list := path[len(path)-1].Key
+	if list == "env" { // A variable can only refer to those before it.
 		return strings.Contains(phrase.JSON([]any{app.plain, other.plain}), "$(")
 	}
-	return true
+	return list != "containers" && !workload.IsUnordered(list)
 }
 
 // order returns the items of a list by their identities, or as they are shown if they have none.

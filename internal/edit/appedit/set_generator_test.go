@@ -70,7 +70,11 @@ func TestSetInGenerator(t *testing.T) {
 		edited, old, new string
 		wantRefusal      string
 	}{
-		"a parameter":           {old: `"1.9"`, new: `"1.10"`},
+		"a parameter": {old: `"1.9"`, new: `"1.10"`},
+		"two apps in one file": {
+			generator: git, files: files{"envs/all.yaml": "[{env: prod, tag: '1.9'}, {env: test, tag: '1.9'}]\n"},
+			words: "image prod test main=example.test/web:1.10", edited: "envs/all.yaml", old: "1.9", new: "1.10",
+		},
 		"the value that it has": {words: "image test main=example.test/web:1.9"},
 		"two apps":              {words: "image prod test main=example.test/web:1.10", old: "1.9", new: "1.10"},
 		"digits as a tag":       {words: "image test main=example.test/web:20240101", old: `"1.9"`, new: `"20240101"`},

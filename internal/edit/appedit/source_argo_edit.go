@@ -50,6 +50,7 @@ func (argoSource) edit(ctx context.Context, r Repo, a App, request EditRequest, 
 func (b batch) appliedTo(ctx context.Context, stack *argoapps.Stack) (*argoapps.Stack, error) {
 	n := stack.App.Pair.After
 	inputs := changeset.Paths{n.File: true}
+	inputs.Add(n.GeneratedFrom()...)
 	for _, reader := range n.Readers() {
 		inputs.Add(reader.Paths...)
 		inputs.Add(reader.Missing...)

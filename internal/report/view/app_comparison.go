@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appdiff"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -146,32 +147,23 @@ func (v View) comparedPath(fieldPath string) string {
 	return phrase.Join(": ", match[1], fieldPath[len(match[0]):])
 }
 
-// comparedValues returns the two values of a difference. Two images lose the registry and the folders that they share.
+// comparedValues returns the two values of a difference. Two images lose the registry and the folders that they share, and long
+// values are cut so that their first difference shows.
 func (v View) comparedValues(d appdiff.Difference) (own, other string) {
+	const longest = 76
 	own, other = comparedValue(d.App, d.Other), comparedValue(d.Other, d.App)
 	switch {
 	case v.Wide:
-		return own, other
 	case d.Topic == appdiff.Image && treediff.IsScalar(d.App) && treediff.IsScalar(d.Other):
 		if folder, _ := path.Split(own); strings.HasPrefix(other, folder) {
 			return own[len(folder):], other[len(folder):]
 		}
-		return own, other
+	case d.App == nil || d.Other == nil:
+		return phrase.Cut(own, longest), phrase.Cut(other, longest)
+	case max(len(own), len(other)) > longest:
+		return mask.Shorten(d.App, d.Other)
 	}
-	return cutAroundDifference(own, other)
-}
-
-// cutAroundDifference shortens two long texts to a line, in which their first difference shows.
-func cutAroundDifference(own, other string) (string, string) {
-	const longest, around = 76, 20
-	same := 0
-	for same < min(len(own), len(other)) && own[same] == other[same] {
-		same++
-	}
-	if start := same - around; start > 0 && max(len(own), len(other)) > longest {
-		own, other = "…"+strings.ToValidUTF8(own[start:], ""), "…"+strings.ToValidUTF8(other[start:], "")
-	}
-	return phrase.Cut(own, longest), phrase.Cut(other, longest)
+	return own, other
 }
 
 // plainValue matches a text that reads well without quotes.
