@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/environment"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/output"
@@ -130,10 +131,23 @@ func (a NamedApp) At(ctx context.Context, commit string) (_ NamedApp, exists boo
 	if today := a.namesakesIn(a.Among); len(today) > 1 || len(same) > 1 {
 		same = a.amongNamesakes(same, today)
 	}
+	if len(same) == 0 && a.IsOnDemand() {
+		same = a.beforeMove(ctx, past, commit)
+	}
 	if len(same) != 1 {
 		return NamedApp{}, false, nil
 	}
 	return NamedApp{Pair: same[0], Among: past, Commit: commit, NameToday: a.NameToday}, true, nil
+}
+
+// beforeMove returns an assumed app, which is named after its folder, under the name that it had in a commit. Git can confuse the
+// equal files of two overlays, so both names must have the same environments.
+func (a NamedApp) beforeMove(ctx context.Context, past *Apps, commit string) []*graph.Pair {
+	folder := a.Among.repo.FolderBefore(ctx, commit, a.Name())
+	if folder == "" || !slices.Equal(environment.In(folder), environment.In(a.Name())) {
+		return nil
+	}
+	return group.Where(past.named(folder), func(p *graph.Pair) bool { return p.Name() == folder })
 }
 
 // namesakesIn returns the Applications that have the app's metadata.name.

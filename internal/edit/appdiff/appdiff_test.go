@@ -75,6 +75,7 @@ func TestContainers(t *testing.T) {
 		"the same Service in both":    {app: "args: [staging-db]"},
 		"one quantity":                {app: "resources: {limits: {cpu: 500m}}", other: "resources: {limits: {cpu: 0.5}}"},
 		"the order of variables":      {app: "env: [{name: A, value: a}, {name: B, value: b}]", other: "env: [{name: B, value: b}, {name: A, value: a}]"},
+		"a qualified name":            {app: "args: ['--publish=$(POD_NAMESPACE)/APP-db', APP/APP-db, 'system:serviceaccount:APP:ci', --namespace=APP]"},
 		"a null":                      {app: "args: null", other: "name: web"},
 
 		"a tag like the namespace":    {app: "image: 'web:APP'", want: []string{`image ` + web + `image "web:staging" "web:prod"`}},
@@ -88,6 +89,16 @@ func TestContainers(t *testing.T) {
 		"an empty map that one has":   {app: "securityContext: {}", other: "name: web", want: []string{`other ` + web + `securityContext {} null`}},
 		"the order of arguments":      {app: "args: [a, b]", other: "args: [b, a]", want: []string{`other ` + web + `args ["a","b"] ["b","a"]`}},
 		"a secret beside a plain one": {app: "args: [hidden1]", other: "args: [weak]", want: []string{`other ` + web + `args[0] "***" "***"`}},
+		"a bucket like an object":     {app: "args: ['s3://APP-db/x']", want: []string{`other ` + web + `args[0] "s3://staging-db/x" "s3://prod-db/x"`}},
+		"a database like an object":   {app: "args: ['pg://db/APP-db']", want: []string{`other ` + web + `args[0] "pg://db/staging-db" "pg://db/prod-db"`}},
+		"a profile like the release":  {app: "args: [--profile=APP]", want: []string{`other ` + web + `args[0] "--profile=staging" "--profile=prod"`}},
+		"a namespace of another system": {
+			app: "env: [{name: QUEUE_NAMESPACE, value: APP}]", want: []string{`variable ` + web + `env[name=QUEUE_NAMESPACE].value "staging" "prod"`},
+		},
+		"a variable twice": {
+			app: "env: [{name: A, value: a}, {name: A, value: b}]", other: "env: [{name: A, value: b}, {name: A, value: a}]",
+			want: []string{`variable ` + web + `env [{"name":"A","value":"a"},{"name":"A","value":"b"}] [{"name":"A","value":"b"},{"name":"A","value":"a"}]`},
+		},
 		"the order of references": {
 			app: "env: [{name: A, value: a}, {name: B, value: $(A)}]", other: "env: [{name: B, value: $(A)}, {name: A, value: a}]",
 			want: []string{`variable ` + web + `env ["name=A","name=B"] ["name=B","name=A"]`},
@@ -128,6 +139,14 @@ func TestObjects(t *testing.T) {
 		"one name in two namespaces":                    {app: []string{service, configMap("a", "{k: own}"), configMap("a, namespace: shared", "{k: shared}")}},
 		"a checksum":                                    {app: []string{withChecksum("1")}, other: []string{withChecksum("2")}},
 		"the last of two copies":                        {app: []string{configMap("a", "{k: old}"), configMap("a", "{k: new}")}, other: []string{configMap("a", "{k: new}")}},
+		"a Secret in two spellings": {
+			app:   []string{"{apiVersion: v1, kind: Secret, metadata: {name: a}, stringData: {k: v}}"},
+			other: []string{"{apiVersion: v1, kind: Secret, metadata: {name: a}, data: {k: dg==}}"},
+		},
+		"a database named as the release": {
+			app:  []string{deployment("APP", "{}"), configMap("a", "{DB_HOST: APP, DB_NAME: APP}")},
+			want: []string{`other data.DB_NAME "blue" "green"`},
+		},
 		"other workloads": {
 			app: []string{deployment("mail", "{}")}, other: []string{deployment("web", "{}")}, want: []string{"- deployment/mail", "+ deployment/web"},
 		},

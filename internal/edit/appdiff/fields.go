@@ -185,8 +185,11 @@ func keysOf(path treediff.Path) (keys []string) {
 func keyOfValue(path treediff.Path) string {
 	keys := keysOf(path)
 	key := keys[len(keys)-1]
-	if key == "value" && len(path) > 1 && len(path[len(path)-2].Item) > 0 {
+	switch {
+	case key == "value" && len(path) > 1 && len(path[len(path)-2].Item) > 0:
 		return strings.ToUpper(path[len(path)-2].Item[0].Value)
+	case len(keys) > 1 && keys[0] == "data" && nameKey.MatchString(key): // Such an entry of a ConfigMap need not mean an object.
+		return ""
 	}
 	return key
 }

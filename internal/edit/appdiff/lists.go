@@ -2,7 +2,6 @@ package appdiff
 
 import (
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -98,8 +97,9 @@ func (c *comparer) addItem(path treediff.Path, app, other field) {
 // hasOrder reports whether the order of a list can mean something. A patch of Kustomize moves the items that it names to the front.
 func hasOrder(path treediff.Path, app, other field) bool {
 	list := path[len(path)-1].Key
-	if list == "env" { // A variable can only refer to those before it.
-		return strings.Contains(phrase.JSON([]any{app.plain, other.plain}), "$(")
+	if list == "env" { // A variable can only refer to those before it, and of two with one name the last wins.
+		hasNameTwice := slices.ContainsFunc(app.steps(), func(step treediff.Step) bool { return step.IsIndex })
+		return hasNameTwice || strings.Contains(phrase.JSON([]any{app.plain, other.plain}), "$(")
 	}
 	return list != "containers" && !workload.IsUnordered(list)
 }
@@ -140,7 +140,7 @@ func (c *comparer) compareLines(path treediff.Path, app, other field) {
 		var removed, added []string
 		for n := range max(len(chunk.Base), len(chunk.Theirs)) {
 			isInApp, isInOther := n < len(chunk.Base), n < len(chunk.Theirs)
-			if isInApp && isInOther && c.areSameLines(plain[i+n], otherPlain[j+n]) {
+			if isInApp && isInOther && c.names.areSame("", plain[i+n], otherPlain[j+n]) {
 				continue
 			}
 			if isInApp {
@@ -156,20 +156,4 @@ func (c *comparer) compareLines(path treediff.Path, app, other field) {
 	if d.Lines != nil {
 		c.differences = append(c.differences, d)
 	}
-}
-
-// setting matches a line such as "namespace: shop". Its groups are all before the value, the key, and the value.
-var setting = regexp.MustCompile(`^(\W*([\w./-]+)["']? *[:=] *["']?)(.*?)["',;\s]*$`)
-
-// areSameLines is renames.areSame for two lines of a file. It takes the key from the lines.
-func (c *comparer) areSameLines(line, other string) bool {
-	if line == other {
-		return true
-	}
-	own, others := setting.FindStringSubmatch(line), setting.FindStringSubmatch(other)
-	if own == nil || others == nil || own[1] != others[1] {
-		return c.names.areSame("", line, other)
-	}
-	haveSameEnd := line[len(own[1])+len(own[3]):] == other[len(others[1])+len(others[3]):]
-	return haveSameEnd && c.names.areSame(own[2], own[3], others[3])
 }

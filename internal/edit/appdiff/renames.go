@@ -5,14 +5,15 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/environment"
 )
 
-// renames decides whether two texts differ only in the names of the two apps. A word that names an environment does not count by
-// itself, since the hosts staging.example.com and prod.example.com, or the issuers letsencrypt-staging and letsencrypt-prod, are
-// what the user looks for.
+// renames decides whether two texts differ only in the names of the two apps. A name counts only where it refers to an
+// object, since the bucket s3://shop-staging, the host staging.example.com and the issuer letsencrypt-staging are what the user
+// looks for.
 type renames struct {
 	// Each map leads from a name in the app to the name in the other app. objects also has the names that are equal.
 	objects              map[string][]string
@@ -44,38 +45,108 @@ func (r renames) addToOutlines(name, other string) {
 }
 
 var (
-	// token matches a name, or a host.
-	token = regexp.MustCompile(`[\w.-]+`)
-	// namespaceKey, releaseKey and nameKey match the keys that have the name of a namespace, of a release, and of any object.
-	namespaceKey = regexp.MustCompile(`(?i)namespaces?$|^kubernetes\.io/metadata\.name$`)
-	releaseKey   = regexp.MustCompile(`(^|/)(instance|release|release-name)$`)
-	nameKey      = regexp.MustCompile(`^(name|secretName|claimName|serviceName|serviceAccountName|serviceAccount)$`)
-	imageKey     = regexp.MustCompile(`(?i)image(name)?$`)
-	// environmentKey matches the name of a variable, and a key such as environment.
-	environmentKey = regexp.MustCompile(`^[A-Z0-9_]+$|(?i:env|stage|tier|profile)`)
+	// namespaceKey matches the fields and the variables that have the name of a Kubernetes namespace.
+	namespaceKey = regexp.MustCompile(`(^|[a-z]|watch-)[nN]amespaces?$|^((POD|WATCH|K8S|KUBE|KUBERNETES)_)?NAMESPACE$|^kubernetes\.io/metadata\.name$`)
+	// releaseKey matches the labels that have the name of a release.
+	releaseKey = regexp.MustCompile(`(^|/)(instance|release|release-name)$`)
+	// nameKey matches the fields that refer to an object, and the labels that charts name after one.
+	nameKey = regexp.MustCompile(`(^|/)(name|app|k8s-app|component|part-of)$|^(secret|claim|service|serviceAccount|configMap|container)Name$|^serviceAccount$`)
+	// hostKey matches the fields and the variables that can have the name of a Service.
+	hostKey  = regexp.MustCompile(`(?i)host|addr|service|server|endpoint`)
+	imageKey = regexp.MustCompile(`(?i)image(name)?$`)
+
+	// setting matches an argument such as --namespace=shop, or a line of a file. Its groups are all before the value, the key, the
+	// value, and all after it.
+	setting = regexp.MustCompile(`^(\W*([\w./-]+)["']? *(?:=|: ) *["']?)(.*?)(["',;\s]*)$`)
+	// qualifiedName matches NAMESPACE/NAME, and the user or the group of service accounts. Its groups are the start, the namespace,
+	// and the name.
+	qualifiedName = regexp.MustCompile(`^(system:serviceaccounts?:)([\w-]+):?([\w.-]*)$|^()([\w-]+|\$\(\w+\))/([\w.-]+)$`)
 	// podOrdinal matches what a StatefulSet appends to its name.
 	podOrdinal = regexp.MustCompile(`-\d+$`)
 )
 
-// areSame reports whether a text of the app and one of the other app mean the same below a key.
+// areSame reports whether a text of the app and one of the other app mean the same below a key, which can be "".
 func (r renames) areSame(key, text, other string) bool {
 	switch {
 	case text == other:
 		return true
 	case imageKey.MatchString(key):
 		return false
-	case namespaceKey.MatchString(key) && r.isNamespace(text, other):
-		return true
-	case releaseKey.MatchString(key) && other != "" && r.releases[text] == other:
-		return true
-	case nameKey.MatchString(key) && r.hasReleaseAsPrefix(text, other):
-		return true
 	}
-	if environment.Is(text) && environmentKey.MatchString(key) { // An object can be named staging, and ENV=staging does not refer to it.
+	return r.areSameName(key, text, other) || r.areSameQualifiedName(text, other) || r.areSameSetting(text, other) || r.differOnlyInHosts(text, other)
+}
+
+// areSameName reports whether two whole values name the same namespace, release or object.
+func (r renames) areSameName(key, name, other string) bool {
+	switch {
+	case namespaceKey.MatchString(key) && r.isNamespace(name, other):
+		return true
+	case releaseKey.MatchString(key) && other != "" && r.releases[name] == other:
+		return true
+	case nameKey.MatchString(key):
+		return r.isObject(name, other) || r.hasReleaseAsPrefix(name, other)
+	}
+	// A bucket, a database or a profile is often named as the release, like the chart's main objects.
+	isAmbiguous := r.releases[name] != "" || environment.Is(name)
+	return r.areSameHost(name, other) && (!isAmbiguous || hostKey.MatchString(key))
+}
+
+func (r renames) areSameQualifiedName(text, other string) bool {
+	own, others := qualifiedParts(text), qualifiedParts(other)
+	if own == nil || others == nil || own[0] != others[0] || !r.isNamespace(own[1], others[1]) {
 		return false
 	}
-	haveSameGaps := slices.Equal(token.Split(text, -1), token.Split(other, -1))
-	return haveSameGaps && slices.EqualFunc(token.FindAllString(text, -1), token.FindAllString(other, -1), r.areSameToken)
+	isAccount := own[0] != ""
+	isKnownNamespace := isAccount || r.namespaces[own[1]] != "" || strings.HasPrefix(own[1], "$")
+	return isKnownNamespace && (r.isObject(own[2], others[2]) || (isAccount && own[2] == others[2]))
+}
+
+// qualifiedParts returns the three groups of qualifiedName, or nil.
+func qualifiedParts(text string) []string {
+	match := qualifiedName.FindStringSubmatch(text)
+	switch {
+	case match == nil:
+		return nil
+	case match[1] != "":
+		return match[1:4]
+	}
+	return match[4:]
+}
+
+// areSameSetting reports whether two arguments or lines give one key values that mean the same.
+func (r renames) areSameSetting(text, other string) bool {
+	own, others := setting.FindStringSubmatch(text), setting.FindStringSubmatch(other)
+	if own == nil || others == nil || own[1] != others[1] || own[4] != others[4] {
+		return false
+	}
+	return r.areSame(own[2], own[3], others[3])
+}
+
+// differOnlyInHosts reports whether two texts are equal but for hosts that mean the same Service.
+func (r renames) differOnlyInHosts(text, other string) bool {
+	hosts, gaps := splitAtHosts(text)
+	otherHosts, otherGaps := splitAtHosts(other)
+	return slices.Equal(gaps, otherGaps) && slices.EqualFunc(hosts, otherHosts, r.areSameHost)
+}
+
+// token matches a name, or a host.
+var token = regexp.MustCompile(`[\w.-]+`)
+
+// splitAtHosts returns the names of a text that can be hosts in a cluster, and the texts around them.
+func splitAtHosts(text string) (hosts, gaps []string) {
+	done := 0
+	for _, at := range token.FindAllStringIndex(text, -1) {
+		before, name, after := text[:at[0]], text[at[0]:at[1]], text[at[1]:]
+		isBucket := slices.ContainsFunc([]string{"s3://", "s3a://", "gs://", "oss://"}, func(scheme string) bool { return strings.HasSuffix(before, scheme) })
+		isInURL := strings.HasSuffix(before, "://") || strings.HasSuffix(before, "@")
+		hasPort := len(after) > 1 && after[0] == ':' && unicode.IsDigit(rune(after[1]))
+		if !isBucket && (isInURL || hasPort || strings.Contains(name+".", ".svc.")) {
+			hosts = append(hosts, name)
+			gaps = append(gaps, text[done:at[0]])
+			done = at[1]
+		}
+	}
+	return hosts, append(gaps, text[done:])
 }
 
 func (r renames) isNamespace(name, other string) bool {
@@ -100,8 +171,8 @@ func (r renames) hasReleaseAsPrefix(name, other string) bool {
 	return false
 }
 
-// areSameToken reports whether two names mean a pair of objects, or two hosts mean the same Service in the cluster.
-func (r renames) areSameToken(name, other string) bool {
+// areSameHost reports whether two names mean a pair of objects, or two hosts mean the same Service in the cluster.
+func (r renames) areSameHost(name, other string) bool {
 	if name == other || r.isObject(name, other) {
 		return true
 	}

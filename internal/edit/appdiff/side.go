@@ -2,8 +2,11 @@ package appdiff
 
 import (
 	"cmp"
+	"encoding/base64"
 	"fmt"
+	"maps"
 	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
@@ -11,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/output"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -68,7 +72,11 @@ func (s *side) addObjects(documents, ofOther []output.Document, namespace string
 		switch {
 		case d.Plain.Tree != nil:
 			shown, _ := d.WithMasks(d.Plain.Tree).(map[string]any)
-			all = append(all, &object{id: d.Plain.ID, plain: d.Plain.Tree, shown: shown, standIns: d.StandIns})
+			o := &object{id: d.Plain.ID, plain: d.Plain.Tree, shown: shown, standIns: d.StandIns}
+			if graph.IsSecretID(o.id) {
+				o.plain, o.shown = withoutStringData(o.plain, toBase64), withoutStringData(o.shown, toMask)
+			}
+			all = append(all, o)
 		case isInOther[d.Text]:
 			s.sameDefinitions += len(output.OneObjectEach([]output.Document{d}))
 		default:
@@ -127,15 +135,31 @@ func (o *object) namespace() field {
 	return field{plain: o.id.Namespace, shown: o.id.Namespace}
 }
 
-// isRandom reports whether a field of the object gets another value in each render. The stand-ins name a Secret's entries as the
-// API server stores them.
+// isRandom reports whether a field of the object is one word that gets another value in each render. A longer text is compared
+// with its stand-ins, since the rest of it can differ too.
 func (o *object) isRandom(f field) bool {
-	if len(o.standIns) == 0 || f.plain == nil {
-		return false
+	text, isText := f.plain.(string)
+	return isText && !strings.ContainsAny(text, " \n") && slices.Contains(o.standIns, f.at.String())
+}
+
+func toBase64(text string) string { return base64.StdEncoding.EncodeToString([]byte(text)) }
+
+func toMask(string) string { return urlmask.Mask }
+
+// withoutStringData returns a Secret with its stringData moved to data, as the API server stores it.
+func withoutStringData(secret map[string]any, encode func(string) string) map[string]any {
+	data := maps.Clone(kubefields.NestedMap(secret, "data"))
+	if data == nil {
+		data = map[string]any{}
 	}
-	at := slices.Clone(f.at)
-	if len(at) > 0 && at[0].Key == "stringData" {
-		at[0].Key = "data"
+	for key, value := range kubefields.NestedMap(secret, "stringData") {
+		data[key] = value
+		if text, isText := value.(string); isText {
+			data[key] = encode(text)
+		}
 	}
-	return slices.Contains(o.standIns, at.String())
+	stored := maps.Clone(secret)
+	delete(stored, "stringData")
+	stored["data"] = data
+	return stored
 }

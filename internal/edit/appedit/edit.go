@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
@@ -276,11 +277,27 @@ func (e *EditResult) reportValues(ctx context.Context, keys []values.Path) (*ori
 		return nil, err
 	}
 	e.After = e.After.withoutPositions() // Free memory first, because a render copies the values twice.
-	unread := KeysOf(UnreadKeys(ctx, e.After.forTrials(), undefined))
+	unread := KeysOf(e.withoutEmptied(ctx, UnreadKeys(ctx, e.After.forTrials(), undefined), keys))
 	isRead := func(key origin.Key) bool {
 		hasSamePath := func(other origin.Key) bool { return slices.Equal(key.At, other.At) }
 		return !slices.ContainsFunc(unread, hasSamePath)
 	}
 	report.Unknown = slices.DeleteFunc(report.Unknown, isRead)
 	return report, nil
+}
+
+// withoutEmptied leaves out the unread keys that the chart read before the edit. An empty value, such as a cleared digest, renders
+// as if the key were absent.
+func (e *EditResult) withoutEmptied(ctx context.Context, unread []finding.Finding, keys []values.Path) []finding.Finding {
+	if len(unread) == 0 || e.before.Custom() == nil {
+		return unread
+	}
+	before := e.before.forTrials()
+	undefined := UndefinedKeys(prunedTo(before, keys))
+	unreadBefore := UnreadKeys(ctx, before, undefined)
+	return group.Where(unread, func(key finding.Finding) bool {
+		isSame := func(other finding.Finding) bool { return other.Path == key.Path }
+		wasRead := slices.ContainsFunc(undefined, isSame) && !slices.ContainsFunc(unreadBefore, isSame)
+		return !wasRead
+	})
 }

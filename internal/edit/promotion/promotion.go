@@ -90,20 +90,31 @@ func PairsWithPast(target, earlier App) (pairs []Pair) {
 	for _, c := range target.Containers {
 		stillExists[c.Key()] = true
 	}
+	gone := group.Where(earlier.Containers, func(c Container) bool { return !stillExists[c.Key()] })
 	for _, c := range target.Containers {
 		if partner, existed := byKey[c.Key()]; existed {
 			pairs = append(pairs, Pair{Target: c, Partners: []Container{partner}, Restores: true})
-			continue
-		}
-		// The workload can have got another namespace or prefix since, unless the old one is still there.
-		isRenamed := func(other Container) bool { return earlierNames[other] == targetNames[c] && !stillExists[other.Key()] }
-		if renamed := group.Where(earlier.Containers, isRenamed); len(renamed) > 0 {
-			pairs = append(pairs, pairByName(c, renamed))
 		} else {
-			pairs = append(pairs, Pair{Target: c})
+			pairs = append(pairs, pairWithGone(c, targetNames[c], gone, earlierNames))
 		}
 	}
 	return pairs
+}
+
+// pairWithGone pairs a container that an earlier version lacks with one that is gone since, if it may be that one under another name.
+func pairWithGone(target Container, name plainName, gone []Container, names map[Container]plainName) Pair {
+	if partners := group.Where(gone, func(c Container) bool { return names[c] == name }); len(partners) > 0 {
+		return pairByName(target, partners)
+	}
+	candidates := group.Where(withImageOf(target, gone), func(c Container) bool { return c.RunsOnce == target.RunsOnce })
+	inWorkload := group.Where(candidates, func(c Container) bool { return names[c].kind == name.kind && names[c].workload == name.workload })
+	switch {
+	case len(inWorkload) > 0:
+		return pairByName(target, inWorkload)
+	case len(candidates) > 0 && !allHaveVersion(candidates, target.Image.Version()):
+		return Pair{Target: target, Partners: candidates, Uncertainty: "a workload with its image is gone, and may have been renamed"}
+	}
+	return Pair{Target: target}
 }
 
 // pairByName pairs a container with the same container of the same workload.

@@ -96,6 +96,8 @@ func TestPairsWithPast(t *testing.T) {
 		"only a digest was added":            {"web/a=app:1" + digest, "web/a=app:1", "same"},
 		"a tag that can move":                {"web/a=app:2", "web/a=app:latest", "digest"},
 		"a prefix that was added since":      {"prod-web/a=app:2", "web/a=app:1", "app:1"},
+		"a renamed container":                {"web/main=app:2", "web/web=app:1", "app:1"},
+		"a renamed workload":                 {"front/a=app:2 api/a=api:2", "web/a=app:1 api/a=api:1", "uncertain api:1"},
 		"a copy beside the old workload":     {"web/a=app:2 prod-web/a=app:2", "web/a=app:1", "app:1 alone"},
 	} {
 		fixture.Same(t, name, results(promotion.PairsWithPast(app("prod", tc.today), app("prod", tc.earlier))), tc.want)

@@ -23,13 +23,13 @@ import (
 type Entry struct {
 	history.Commit
 	// IsFirst is true if the commit adds the app.
-	IsFirst bool     `json:"first,omitempty"`
+	IsFirst bool `json:"first,omitempty"`
+	// IsMoved is true if the commit sends objects to another cluster or namespace, through the destination of the app.
+	IsMoved bool     `json:"moved,omitempty"`
 	Objects []Object `json:"objects,omitempty"`
 	Images  []Image  `json:"images,omitempty"`
 	// Problem says why the objects were not compared, or is "".
 	Problem string `json:"problem,omitempty"`
-
-	parent string
 }
 
 // Object is an object that a commit adds, changes or removes.
@@ -47,25 +47,23 @@ type Image struct {
 	After     string `json:"after,omitempty"`
 }
 
-func (e Entry) replacesImage() bool {
-	return slices.ContainsFunc(e.Images, func(image Image) bool { return image.Before != "" && image.After != "" })
-}
-
 // describe returns the entry of a commit that leads from one version to another, and reports whether the history lists it. The
 // earlier version is nil if there is none.
 func describe(ctx context.Context, detector *secret.Detector, commit filelog.Commit, earlier, later *version) (Entry, bool) {
-	if earlier != nil && earlier.rendered == later.rendered {
+	isMoved := later.movesObjectsOf(ctx, earlier)
+	if earlier != nil && earlier.rendered == later.rendered && !isMoved {
 		return Entry{}, false
 	}
 	before, errBefore := earlier.objects(ctx)
 	after, errAfter := later.objects(ctx)
 	differences, errDocument := manifest.Compare(before, after)
-	if cmp.Or(errBefore, errAfter, errDocument) == nil && len(differences) == 0 {
+	if cmp.Or(errBefore, errAfter, errDocument) == nil && len(differences) == 0 && !isMoved {
 		return Entry{}, false
 	}
 	s := secretsOf(ctx, detector, earlier, later)
 	entry := newEntry(commit, detector, s)
-	entry.IsFirst = earlier == nil && !commit.IsCut
+	entry.IsFirst = !earlier.exists() && !commit.IsCut
+	entry.IsMoved = isMoved
 	switch {
 	case errAfter != nil:
 		entry.Problem = "the app does not render here: " + later.problem(ctx)
@@ -88,9 +86,6 @@ func newEntry(commit filelog.Commit, detector *secret.Detector, s secrets) Entry
 	}
 	if commit.IsCut {
 		entry.Cause = history.Unknown
-	}
-	if len(commit.Parents) > 0 {
-		entry.parent = commit.Parents[0]
 	}
 	return entry
 }

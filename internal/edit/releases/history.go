@@ -5,7 +5,6 @@ package releases
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
@@ -29,7 +28,8 @@ type History struct {
 	Entries    []Entry `json:"entries"`
 	// More is true if the limit has kept older commits from being looked at.
 	More bool `json:"more,omitempty"`
-	// GoBack restores the images that the app had before the newest entry that replaces one. It is empty without such an entry.
+	// GoBack restores the newest images that differ from those of HEAD. It is empty if the entries do not reach that far, or if set
+	// image would refuse those images.
 	GoBack finding.Advice `json:"goBack,omitempty"`
 }
 
@@ -52,6 +52,7 @@ func Read(ctx context.Context, app preview.NamedApp, request Request) (*History,
 	if err != nil {
 		return nil, err
 	}
+	back := newWayBack(ctx, later)
 	h := &History{APIVersion: finding.APIVersion, Kind: "ObjectHistory", App: app.Name(), Entries: []Entry{}}
 	for lookedAt := 0; later != nil; lookedAt++ {
 		commit, err := request.Log.LastChangeBelow(ctx, later.commit, later.paths()...)
@@ -71,13 +72,14 @@ func Read(ctx context.Context, app preview.NamedApp, request Request) (*History,
 		}
 		if entry, changesApp := describe(ctx, request.Detector, commit, earlier, later); changesApp && ctx.Err() == nil {
 			h.Entries = append(h.Entries, entry)
+			back.look(ctx, earlier, len(h.Entries))
 			if err := request.Found(h); err != nil {
 				return nil, err
 			}
 		}
 		later = earlier
 	}
-	h.GoBack = h.goBack()
+	h.GoBack = back.command(h)
 	return h, ctx.Err()
 }
 
@@ -110,17 +112,4 @@ func atHead(ctx context.Context, app preview.NamedApp, request Request) (*versio
 		return nil, fmt.Errorf("%s: %s", app.Name(), head.problem(ctx))
 	}
 	return head, nil
-}
-
-// goBack returns the command for History.GoBack. It names the next older entry, which renders what the release has replaced.
-func (h *History) goBack() finding.Advice {
-	i := slices.IndexFunc(h.Entries, Entry.replacesImage)
-	if i < 0 {
-		return ""
-	}
-	commit := h.Entries[i].parent
-	if i+1 < len(h.Entries) {
-		commit = h.Entries[i+1].ID
-	}
-	return finding.Command("kubectl apl set image", "--from", fmt.Sprintf("%s@%.10s", h.App, commit), "--app", h.App, "--write")
 }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 )
@@ -25,13 +24,9 @@ func ImagesAt(ctx context.Context, apps *preview.Apps, name string, detector *se
 		return nil, err
 	}
 	v := newVersion(app, app.Commit)
-	texts, err := v.objects(ctx)
+	containers, err := v.containers(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %s", app.Title(), v.problem(ctx))
 	}
-	objects, err := manifest.Objects(withoutCRDs(texts))
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", app.Title(), err)
-	}
-	return &Images{NamedApp: app, Containers: containersOf(objects), Hide: secretsOf(ctx, detector, v).hideInName}, nil
+	return &Images{NamedApp: app, Containers: containers, Hide: secretsOf(ctx, detector, v).hideInName}, nil
 }

@@ -23,7 +23,7 @@ type secrets struct {
 func secretsOf(ctx context.Context, detector *secret.Detector, versions ...*version) secrets {
 	var trees []map[string]any
 	var texts []manifest.Text
-	for _, v := range group.Where(versions, func(v *version) bool { return v != nil }) {
+	for _, v := range group.Where(versions, (*version).exists) {
 		own, _ := v.objects(ctx) // The sources that render still have their Secrets.
 		texts = append(texts, own...)
 		trees = append(trees, v.rendered.Tree)

@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
@@ -17,14 +18,20 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/output"
 )
 
+// maxMissing limits the commits that are searched for an app before it was added. It may only have been removed by mistake.
+const maxMissing = 3
+
 // version is an app in one commit.
 type version struct {
 	// app is the app in this commit, or in the latest one for which all apps were found.
 	app    preview.NamedApp
 	commit string
 	pair   *graph.Pair
-	// rendered is the node of the pair, or that of a later version with the same inputs.
+	// rendered is the node of the pair, or that of a later version with the same inputs. It is nil if the commit lacks the app, and
+	// the pair is then that of a later version.
 	rendered *graph.Node
+	// missing counts the versions in a row that lack the app, up to this one.
+	missing int
 	// clusterPaths holds the files with the clusters of the app's owners.
 	clusterPaths []string
 }
@@ -45,7 +52,7 @@ func outermost(paths []string) []string {
 	return group.Where(slices.Sorted(maps.Keys(all)), func(name string) bool { return name == "." || !all.Covers(path.Dir(name)) })
 }
 
-// before returns the version before a commit that has made this one, or nil if the app starts there. Finding all apps of a commit
+// before returns the version before a commit that has made this one, or nil if the history ends there. Finding all apps of a commit
 // costs as much as the repository has, so that is the last resort, as when the app's files have moved.
 func (v *version) before(ctx context.Context, log *filelog.Log, commit filelog.Commit) (*version, error) {
 	if len(commit.Parents) == 0 {
@@ -56,7 +63,7 @@ func (v *version) before(ctx context.Context, log *filelog.Log, commit filelog.C
 	var pair *graph.Pair
 	var err error
 	switch {
-	case slices.ContainsFunc(v.clusterPaths, differs):
+	case !v.exists(), slices.ContainsFunc(v.clusterPaths, differs):
 	case slices.ContainsFunc(outermost(v.pair.ManifestPaths()), differs):
 		pair, err = v.pair.DeclaredAt(ctx, parent)
 	default:
@@ -70,10 +77,15 @@ func (v *version) before(ctx context.Context, log *filelog.Log, commit filelog.C
 		return earlier.reusing(v), nil
 	}
 	app, exists, err := v.app.At(ctx, parent)
-	if err != nil || !exists {
+	switch {
+	case err != nil:
 		return nil, err
+	case exists:
+		return newVersion(app, parent).reusing(v), nil
+	case v.missing == maxMissing:
+		return nil, nil
 	}
-	return newVersion(app, parent).reusing(v), nil
+	return &version{app: v.app, commit: parent, pair: v.pair, clusterPaths: v.clusterPaths, missing: v.missing + 1}, nil
 }
 
 // isLoaded reports whether the files of all sources of an Application were found. Those of an assumed app are all that shows
@@ -85,18 +97,52 @@ func isLoaded(n *graph.Node) bool {
 
 // reusing gives the version the objects of a later one, if both have the same inputs. It returns the version.
 func (v *version) reusing(later *version) *version {
-	if v.rendered.HasInputsOf(later.rendered) {
+	if later.exists() && v.rendered.HasInputsOf(later.rendered) {
 		v.rendered = later.rendered
 	}
 	return v
 }
 
-// objects renders the app once. The version may be nil, and then has none.
+// exists reports whether the commit has the app. The version may be nil.
+func (v *version) exists() bool { return v != nil && v.rendered != nil }
+
+// objects renders the app once. A version that does not exist has none.
 func (v *version) objects(ctx context.Context) ([]manifest.Text, error) {
-	if v == nil {
+	if !v.exists() {
 		return nil, nil
 	}
 	return v.rendered.Objects(ctx)
+}
+
+// parsed is like objects, but parses them, and leaves out the CRDs.
+func (v *version) parsed(ctx context.Context) ([]manifest.Object, error) {
+	texts, err := v.objects(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return manifest.Objects(withoutCRDs(texts))
+}
+
+func (v *version) containers(ctx context.Context) ([]promotion.Container, error) {
+	objects, err := v.parsed(ctx)
+	return containersOf(objects), err
+}
+
+// movesObjectsOf reports whether the version has another cluster than an earlier one, or another namespace for an object that names
+// none itself.
+func (v *version) movesObjectsOf(ctx context.Context, earlier *version) bool {
+	if !v.exists() || !earlier.exists() {
+		return false
+	}
+	was, is := earlier.pair.After, v.pair.After
+	if was.Cluster() != is.Cluster() {
+		return true
+	}
+	if kubefields.NestedString(was.Destination(), "namespace") == kubefields.NestedString(is.Destination(), "namespace") {
+		return false
+	}
+	objects, _ := v.parsed(ctx) // The entry reports the error.
+	return slices.ContainsFunc(objects, func(o manifest.Object) bool { return o.ID.Namespace == "" })
 }
 
 // problem returns why the app does not render, without its secrets.

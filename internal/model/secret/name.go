@@ -27,7 +27,7 @@ const (
 	// maxName limits how much of a name is examined: only its last maxName bytes.
 	maxName = 128
 	// nameStems lists substrings; every secret-like name contains at least one of them.
-	nameStems = "pass pw psk secret token cred cookie key auth"
+	nameStems = "pass pw psk secret token cred cookie key auth salt"
 	keyMap    = `key(s|_?names|_?map(pings?)?)`
 	// argoCustomization starts the keys of Argo CD that end in a kind, such as ExternalSecret, and hold a script for it.
 	argoCustomization = "resource.customizations."
@@ -78,6 +78,7 @@ func tiersByEnding() map[[2]string]tier {
 		recovery ingest deploy`)
 	add(keyName, "key keys", `secret auth session shared storage service xsrf csrf jwt webhook aes cookie crypto crypt
 		admin root password token`)
+	add(keyName, "salt", "*")
 	return tiers
 }
 

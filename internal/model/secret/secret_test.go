@@ -145,11 +145,11 @@ credentials: |
   user = me
 secretKey: HAGiIjHGbCXlMaXZ
 minio: {accessKey: console, secretKey: supersecretpassword}
-env: {SECRET_KEY: mysecretkey}
+env: {SECRET_KEY: mysecretkey, HASH_SALT: mysecretsalt}
 `,
 			want: map[string][]string{
 				"tlsSecret": namedKey, "secret": namedKey, "webhookSecret": namedKey, "credentials": namedKey,
-				"secretKey": namedKey, "minio.secretKey": namedKey, "env.SECRET_KEY": namedKey,
+				"secretKey": namedKey, "minio.secretKey": namedKey, "env.SECRET_KEY": namedKey, "env.HASH_SALT": namedKey,
 			},
 		},
 		"Types": {

@@ -3,7 +3,11 @@ package source
 import (
 	"cmp"
 	"context"
+	"path"
+	"slices"
 	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 )
 
 // This file reads earlier commits of the clone.
@@ -48,4 +52,29 @@ func (r *Repo) Shows(ctx context.Context, branch string) bool {
 	}
 	hasCommit := func(ref string) bool { return r.own.git.Run(ctx, "merge-base", "--is-ancestor", r.Commit, ref) == nil }
 	return hasCommit("refs/heads/"+branch) || hasCommit("refs/remotes/origin/"+branch)
+}
+
+// FolderBefore returns the folder of an earlier commit from which git has seen files move into a folder of this repo's commit. It
+// returns "" unless there is exactly one.
+func (r *Repo) FolderBefore(ctx context.Context, earlier, folder string) string {
+	// Later edits can make the files too unlike the old ones, so the first commit that has the folder is compared with its parent.
+	commits, err := r.own.git.Output(ctx, "rev-list", "--first-parent", "--reverse", earlier+".."+r.Commit, "--", ":(literal)"+folder)
+	first, _, _ := strings.Cut(commits, "\n")
+	if err != nil || first == "" {
+		return ""
+	}
+	records, err := r.own.git.Records(ctx, nil, "diff-tree", "-r", "-z", "--find-renames", "--diff-filter=R", "--name-status", first+"^", first)
+	if err != nil {
+		return ""
+	}
+	var folders []string
+	for move := range slices.Chunk(records, 3) { // A move has a status, the old path and the new one.
+		if len(move) == 3 && path.Dir(move[2]) == folder {
+			folders = append(folders, path.Dir(move[1]))
+		}
+	}
+	if folders = group.Once(folders); len(folders) != 1 {
+		return ""
+	}
+	return folders[0]
 }

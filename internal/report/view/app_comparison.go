@@ -34,7 +34,8 @@ func (v View) AppComparison(c *appdiff.Comparison) *report.Report {
 	leftOut, isShortened := 0, false
 	for _, same := range v.sameDifferences(c.Differences) {
 		isFull := len(table.Rows)+len(long.Diff) >= screenOfDifferences && !v.Wide
-		if isFull && same[0].Topic == appdiff.Other {
+		isSecret := strings.HasPrefix(same[0].Object, "secret/")
+		if isFull && same[0].Topic == appdiff.Other && !isSecret {
 			leftOut += len(same)
 			continue
 		}

@@ -34,6 +34,9 @@ func (v View) release(e releases.Entry) report.Group {
 	if e.Problem != "" {
 		g.Line("Not compared: %s", e.Problem)
 	}
+	if e.IsMoved {
+		g.Line("The objects move to another destination.")
+	}
 	hasImage := map[string]bool{}
 	for _, image := range e.Images {
 		hasImage[image.Object] = true
