@@ -33,7 +33,7 @@ type diffOptions struct {
 func NewCmdDiff(streams cli.Streams, env cli.Env, connection *cli.Connection) *cobra.Command {
 	o := &diffOptions{Command: cli.NewCommand(streams, env, connection)}
 	f := o.Define(o.run, &cobra.Command{
-		Use:   "diff [APP...] [--repo DIR] [--base REV | --against OTHER | --manifests]",
+		Use:   "diff [APP...] [--base REV | --against OTHER | --manifests]",
 		Short: "Compare apps with the cluster, a git revision, or each other",
 		Long: `Shows how the values in the work tree differ from the live ones. --base shows
 what a change affects, and --against what differs between two apps, both in any

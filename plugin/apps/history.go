@@ -31,7 +31,7 @@ func NewCmdHistory(streams cli.Streams, env cli.Env) *cobra.Command {
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "history [APP] [--limit N] [--path KEY]",
 		Short: "List the commits that changed an app, and the way back",
-		Long: `Lists the commits that changed an app's objects, newest first, with their images.
+		Long: `Lists the commits that changed an app's objects, newest first, with its images.
 On App Platform, it lists the changed values, and without APP those of all apps.`,
 		Example: `  # Find the release before the last
   kubectl apl history wiki

@@ -31,7 +31,7 @@ commits with --write or --push. Exits 1 if a field cannot be set.`,
 		Example: `  # Show the effect; --write commits it
   kubectl apl patch deployment/wiki -p '{"spec":{"minReadySeconds":10}}'
   # Remove a field
-  kubectl apl patch ingress/wiki --type json -p '[{op: remove, path: /spec/tls}]'`,
+  kubectl apl patch ing/wiki --type json -p '[{op: remove, path: /spec/tls}]'`,
 		Args:              objectArgs("KIND/NAME"),
 		ValidArgsFunction: o.completeOneTarget(nil),
 	})

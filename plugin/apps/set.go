@@ -89,7 +89,7 @@ func (o *valuesOptions) addObjectEditFlags(f cli.Flags, namespaceUsage string) {
 func (o *setOptions) addFrom(f cli.Flags) {
 	f.StringVar(&o.flags.From, "from", "", "copy the tags and digests that `APP` has in git; APP@REV for a commit")
 	f.Complete("from", o.completeAppFlag)
-	o.Cmd.Use = "image TARGET... (CONTAINER=IMAGE... | IMAGE=TAG... | --from APP[@REV])"
+	o.Cmd.Use = "image TARGET... (CONTAINER=IMAGE... | IMAGE=TAG | --from APP)"
 	o.Cmd.Example += "\n  # Promote what staging has\n  kubectl apl set image --from wiki-staging --app wiki-prod" +
 		"\n  # Go back to the images of an earlier commit\n  kubectl apl set image --from wiki-prod@HEAD~3 --app wiki-prod"
 }
