@@ -16,9 +16,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// LookedAtPerEntry limits the commits that are looked at for each one that may be listed. Many commits can touch a shared file
+// lookedAtPerEntry limits the commits that are looked at for each one that may be listed. Many commits can touch a shared file
 // without changing the app.
-const LookedAtPerEntry = 50
+const lookedAtPerEntry = 50
 
 // History lists the commits that changed the objects of an app, newest first. Secrets are masked.
 type History struct {
@@ -62,7 +62,7 @@ func Read(ctx context.Context, app preview.NamedApp, request Request) (*History,
 		if commit.ID == "" {
 			break
 		}
-		if len(h.Entries) == request.Limit || lookedAt/LookedAtPerEntry >= request.Limit {
+		if len(h.Entries) == request.Limit || lookedAt/lookedAtPerEntry >= request.Limit {
 			h.More = true
 			break
 		}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -29,7 +30,11 @@ func (w *wayBack) look(ctx context.Context, v *version, entry int) {
 	if w.head.Containers == nil {
 		return
 	}
-	containers, _ := v.containers(ctx) // A version that does not render was never deployed.
+	containers, err := v.containers(ctx) // A version on which Argo CD fails was never deployed, and has no containers.
+	if graph.IsSkipped(err) {            // Its images are unknown, and may be the ones to go back to.
+		w.head.Containers = nil
+		return
+	}
 	pairs := promotion.PairsWithPast(w.head, promotion.App{Name: w.head.Name, Containers: containers})
 	differing := group.Where(pairs, func(pair promotion.Pair) bool { return pair.Partners != nil && pair.Differs() })
 	if len(differing) == 0 {
