@@ -214,11 +214,12 @@ func isSuspended(app unstructured.Unstructured) bool {
 	return app.GetAnnotations()[argocd.Suspended] != ""
 }
 
-// awaitsPruning reports whether the status of an Application lists an object as one that git no longer has.
-func awaitsPruning(app *unstructured.Unstructured, kind, name string) bool {
+// awaitsSync reports whether the status of an Application lists an object as one that a sync still has to create, change or prune.
+func awaitsSync(app *unstructured.Unstructured, kind, name string) bool {
 	return slices.ContainsFunc(kubefields.Nested[[]any](app.Object, "status", "resources"), func(resource any) bool {
 		isObject := kubefields.NestedString(resource, "kind") == kind && kubefields.NestedString(resource, "name") == name
-		return isObject && kubefields.Nested[bool](resource, "requiresPruning")
+		isOutOfSync := kubefields.NestedString(resource, "status") == "OutOfSync" || kubefields.Nested[bool](resource, "requiresPruning")
+		return isObject && isOutOfSync
 	})
 }
 
@@ -236,7 +237,7 @@ func (p *platform) objects() map[string]*unstructured.Unstructured {
 			mapping, err := mapper.RESTMapping(schema.GroupKind{Group: r.Group, Kind: r.Kind})
 			p.check(err)
 			object, err := p.Dynamic.Resource(mapping.Resource).Namespace(r.Namespace).Get(p.t.Context(), r.Name, metav1.GetOptions{})
-			if apierrors.IsNotFound(err) && awaitsPruning(&item, r.Kind, r.Name) { // A sync has just pruned it.
+			if apierrors.IsNotFound(err) && awaitsSync(&item, r.Kind, r.Name) { // A sync has just pruned it, or is about to create it.
 				continue
 			}
 			p.check(err)
