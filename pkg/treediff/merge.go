@@ -238,6 +238,7 @@ func IsAbsent(value any) bool {
 	return absent
 }
 
+// encode must keep its bytes, because Digest hashes them. So it stays with encoding/json, and does not use its version 2.
 func encode(value any) string {
 	text, _ := json.Marshal(value) // Values have only the types of JSON.
 	return string(text)

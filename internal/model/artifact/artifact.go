@@ -153,7 +153,8 @@ func (o *Object) text(d stream.Document, own []byte, item stream.Item, items *cu
 	return text, nil
 }
 
-// hashedName returns metadata.generateName followed by a short hash of the object.
+// hashedName returns metadata.generateName followed by a short hash of the object. The name is that of a file in git, so
+// the hashed bytes must stay those of encoding/json, and not of its version 2.
 func hashedName(tree map[string]any) (string, error) {
 	metadata, _ := tree["metadata"].(map[string]any)
 	prefix, _ := metadata["generateName"].(string)

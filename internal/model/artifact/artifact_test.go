@@ -1,6 +1,7 @@
 package artifact_test
 
 import (
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"strings"
@@ -120,6 +121,20 @@ func TestReadFails(t *testing.T) {
 	}
 	if _, err := artifact.Read(iotest.ErrReader(broken)); !errors.Is(err, broken) || err.Error() != "read resources: broken" {
 		t.Errorf("the error is %v", err)
+	}
+}
+
+// A generated name is that of a file in git, so the JSON behind it must stay what Go 1.26 wrote.
+func TestGeneratedNameIsStable(t *testing.T) {
+	const (
+		job = `{apiVersion: batch/v1, kind: Job, metadata: {generateName: j-}, spec: {d: 1e21, c: !!binary Yf9i, b: "\u2028", a: "<&>"}}`
+		// The parser has replaced the invalid byte, which Go 1.26 and 1.27 encode differently.
+		hashed = `{"apiVersion":"batch/v1","kind":"Job","metadata":{"generateName":"j-"},` +
+			`"spec":{"a":"\u003c\u0026\u003e","b":"\u2028","c":"a` + "\ufffd" + `b","d":1e+21}}`
+	)
+	want := []string{fmt.Sprintf("2: batch/v1 Job /j-%.4x", sha256.Sum256([]byte(hashed)))}
+	if diff := cmp.Diff(want, summary(read(t, "# A comment keeps this from being read as JSON.\n"+job+"\n"))); diff != "" {
+		t.Errorf("(-want +got)\n%s", diff)
 	}
 }
 
