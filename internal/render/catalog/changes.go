@@ -21,9 +21,12 @@ type Changes struct {
 // Key returns the key of a chart's bundle. Sources with the same key refer to the same chart.
 func Key(source chart.Source) string { return keyOf(source).String() }
 
-// Compare returns the changes that turn the live ConfigMaps into the wanted ones. It deletes unwanted ConfigMaps that
-// have Label, with two exceptions. A chart's ConfigMaps stay if its key is in the kept argument, which lists the charts
-// that could not be fetched. The ConfigMaps of managed values stay if the managed argument is false.
+// Compare returns the changes that turn the live ConfigMaps into the wanted ones. It compares a bundle by its content,
+// however that is compressed.
+//
+// It deletes unwanted ConfigMaps that have Label, with two exceptions. A chart's ConfigMaps stay if its key is in the
+// kept argument, which lists the charts that could not be fetched. The ConfigMaps of managed values stay if the managed
+// argument is false.
 func Compare(live []corev1.ConfigMap, wanted []*corev1.ConfigMap, kept []string, managed bool) Changes {
 	var c Changes
 	there := make(map[string]*corev1.ConfigMap, len(live))
@@ -31,7 +34,7 @@ func Compare(live []corev1.ConfigMap, wanted []*corev1.ConfigMap, kept []string,
 		there[live[i].Name] = &live[i]
 	}
 	names := map[string]bool{}
-	for _, w := range wanted {
+	for _, w := range withLiveCompression(slices.Collect(maps.Values(there)), wanted) {
 		names[w.Name] = true
 		if o := there[w.Name]; o != nil && upToDate(o, w) {
 			c.Same = append(c.Same, w)

@@ -1,12 +1,18 @@
 package catalog_test
 
 import (
+	"bytes"
+	"compress/gzip"
+	"crypto/sha256"
+	"fmt"
+	"io"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/render/catalog"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
@@ -33,6 +39,16 @@ func TestCompare(t *testing.T) {
 		"ManagedGone":    {"a repo without any", nil, catalog.Input{Charts: []catalog.Chart{a, b}}, nil, true, counts{0, 2, 1}},
 		"EditedByHand":   {"data was changed: it is written anew", func(l []corev1.ConfigMap) { l[0].BinaryData = map[string][]byte{"part": []byte("x")} }, catalog.Input{Charts: []catalog.Chart{a, b}, Managed: managed}, nil, true, counts{1, 2, 0}},
 		"LabelsOfOthers": {"labels that others add are theirs", func(l []corev1.ConfigMap) { l[0].Labels["team"] = "x" }, catalog.Input{Charts: []catalog.Chart{a, b}, Managed: managed}, nil, true, counts{0, 3, 0}},
+		"Recompressed":   {"another release of Go has compressed the same text", func(l []corev1.ConfigMap) { recompress(t, &l[0]) }, catalog.Input{Charts: []catalog.Chart{a, b}, Managed: managed}, nil, true, counts{0, 3, 0}},
+		"RecompressedOld": {"another release of Go has compressed an earlier chart", func(l []corev1.ConfigMap) {
+			for i := range l {
+				recompress(t, &l[i])
+			}
+		}, catalog.Input{Charts: []catalog.Chart{changed, b}, Managed: managed}, nil, true, counts{1, 2, 0}},
+		"WrongDigest": {"the webhook does not load the same text under a wrong digest", func(l []corev1.ConfigMap) {
+			recompress(t, &l[0])
+			l[0].Annotations["apl.io/digest"] = "sha256:0"
+		}, catalog.Input{Charts: []catalog.Chart{a, b}, Managed: managed}, nil, true, counts{1, 2, 0}},
 		"NotOurs": {"an object without our label is never deleted", func(l []corev1.ConfigMap) {
 			for i := range l {
 				l[i].Labels = nil
@@ -53,4 +69,18 @@ func TestCompare(t *testing.T) {
 			}
 		})
 	}
+}
+
+// recompress gives a bundle of one part other compressed bytes for the same text.
+func recompress(t *testing.T, o *corev1.ConfigMap) {
+	t.Helper()
+	var packed bytes.Buffer
+	writer := fixture.Must(gzip.NewWriterLevel(&packed, gzip.NoCompression))
+	text := fixture.Must(io.ReadAll(fixture.Must(gzip.NewReader(bytes.NewReader(o.BinaryData["part"])))))
+	fixture.Must(writer.Write(text))
+	if err := writer.Close(); err != nil {
+		t.Fatal(err)
+	}
+	o.BinaryData["part"] = packed.Bytes()
+	o.Annotations["apl.io/digest"] = fmt.Sprintf("sha256:%x", sha256.Sum256(packed.Bytes()))
 }

@@ -54,18 +54,25 @@ func split(b bundle, data []byte) ([]*corev1.ConfigMap, error) {
 	var out []*corev1.ConfigMap
 	for i := range of {
 		o := &corev1.ConfigMap{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"}}
-		o.Name = partName(b.key, i+1)
 		o.Labels = map[string]string{Label: b.label, managedBy: manager}
-		o.Annotations = map[string]string{
-			formatAnnotation: strconv.Itoa(format), keyAnnotation: b.key, digestAnnotation: digest(data), partAnnotation: fmt.Sprintf("%d/%d", i+1, of),
-		}
+		o.Annotations = map[string]string{formatAnnotation: strconv.Itoa(format)}
 		if b.name != "" {
 			o.Annotations[chartAnnotation], o.Annotations[versionAnnotation] = b.name, b.version
 		}
-		o.BinaryData = map[string][]byte{dataKey: data[i*partSize : min((i+1)*partSize, len(data))]}
+		p := part{key: b.key, digest: digest(data), number: i + 1, of: of, data: data[i*partSize : min((i+1)*partSize, len(data))]}
+		p.writeTo(o)
 		out = append(out, o)
 	}
 	return out, nil
+}
+
+// writeTo sets the name, the data and the annotations that readPart reads. The ConfigMap must have annotations.
+func (p part) writeTo(o *corev1.ConfigMap) {
+	o.Name = partName(p.key, p.number)
+	o.Annotations[keyAnnotation] = p.key
+	o.Annotations[digestAnnotation] = p.digest
+	o.Annotations[partAnnotation] = fmt.Sprintf("%d/%d", p.number, p.of)
+	o.BinaryData = map[string][]byte{dataKey: p.data}
 }
 
 // partName returns the ConfigMap name of a part: a readable title, a hash of the key and the part number. The name
