@@ -151,12 +151,13 @@ func (p *parser) start(offset int) int {
 // a Decoder's errors omit the bytes that Token consumed.
 func (p *parser) syntax(err error) error {
 	var whole json.RawMessage
-	var syntax *json.SyntaxError
-	if !errors.As(json.Unmarshal(p.data, &whole), &syntax) {
-		return p.errorAt(0, "%w", err)
-	}
-	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
+	wholeErr := json.NewDecoder(bytes.NewReader(p.data)).Decode(&whole)
+	if errors.Is(wholeErr, io.EOF) || errors.Is(wholeErr, io.ErrUnexpectedEOF) {
 		return p.errorAt(len(p.data), "unexpected end of file")
+	}
+	syntax, ok := errors.AsType[*json.SyntaxError](wholeErr)
+	if !ok {
+		return p.errorAt(0, "%w", err)
 	}
 	if at := max(int(syntax.Offset)-1, 0); at < len(p.data) {
 		line, _, _ := bytes.Cut(p.data[at:], []byte("\n"))
