@@ -95,7 +95,7 @@ func TestCompletionDoesNotWait(t *testing.T) {
 	var out, errOut bytes.Buffer
 	code := runInProcess(t.Context(), []string{"__complete", "migrate", "--server", server.URL, "--token", "t", "--request-timeout", "24h", ""},
 		cli.Streams{In: strings.NewReader(""), Out: &out, ErrOut: &errOut},
-		cli.Env{Lookup: func(string) (string, bool) { return "", false }, Now: time.Now})
+		cli.Env{Lookup: func(string) (string, bool) { return "", false }, Now: time.Now, CompletionTime: 200 * time.Millisecond})
 	if code != plugin.ExitDone || out.String() != ":4\n" {
 		t.Errorf("exit code %d, printed %q; wanted nothing to be offered", code, out.String())
 	}

@@ -34,13 +34,13 @@ func Main(ctx context.Context, args []string, streams cli.Streams, env cli.Env) 
 	}
 	streams.ErrOut = cli.NewProgressWriter(streams.ErrOut, env)
 	defer streams.Quiet()
-	ctx, cancel := context.WithCancel(ctx)
+	env.Args = args
+	ctx, cancel := cli.LimitCompletion(ctx, env)
 	defer cancel()
 	cli.LimitMemory(ctx, env)
 	cli.ShowHelmWarnings(streams.ErrOut)
 	ctx = fetch.WithRun(ctx, &fetch.Run{Progress: streams.FetchProgress(ctx)})
 
-	env.Args = args
 	root := NewCmdRoot(streams, env)
 	root.SetArgs(args)
 	err := cli.InsteadOfCommand(ctx, args)

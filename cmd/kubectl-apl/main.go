@@ -25,6 +25,9 @@ import (
 // version is set with -ldflags -X. If it is empty, as after go install, the module version is used.
 var version string
 
+// completionTime is how long a shell is blocked at most while it waits for completions.
+const completionTime = 2 * time.Second
+
 func main() { os.Exit(withoutStackTrace(os.Stderr, run)) }
 
 // withoutStackTrace returns the exit code of a run, and reports a panic in one sentence. plugin.Main recovers none, so a
@@ -49,7 +52,7 @@ func run() int {
 	self, _ := os.Executable()        // empty if the system does not know it
 	return plugin.Main(ctx, cli.Arguments(os.Args),
 		cli.Streams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr},
-		cli.Env{Lookup: os.LookupEnv, Now: time.Now, Version: binaryVersion(build), Build: build, Executable: self})
+		cli.Env{Lookup: os.LookupEnv, Now: time.Now, Version: binaryVersion(build), Build: build, Executable: self, CompletionTime: completionTime})
 }
 
 func binaryVersion(build *debug.BuildInfo) string {

@@ -119,8 +119,7 @@ func (o *repoOptions) namedFile(tree *repotree.Tree) (string, error) {
 // completeApp completes the name of an app in either kind of repository. platform is the completion for a values repo.
 func (o *repoOptions) completeApp(platform cobra.CompletionFunc) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
-		ctx, cancel := context.WithTimeout(cmd.Context(), cli.CompletionTime)
-		defer cancel()
+		ctx := cmd.Context()
 		if o.FindArgoRepo(ctx) != "" {
 			return o.completeArgoApps(ctx, args, word), cobra.ShellCompDirectiveNoFileComp
 		}

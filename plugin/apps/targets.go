@@ -153,8 +153,7 @@ func (o *repoOptions) completeNames(cmd *cobra.Command, kind, word string) (name
 
 // completeObjects returns the KIND/NAME completions of word. It returns nil if the values repo cannot be opened.
 func (o *repoOptions) completeObjects(cmd *cobra.Command, word string) []string {
-	ctx, cancel := context.WithTimeout(cmd.Context(), cli.CompletionTime)
-	defer cancel()
+	ctx := cmd.Context()
 	repo, err := o.openForCompletion(ctx)
 	if err != nil {
 		return nil

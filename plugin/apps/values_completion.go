@@ -10,7 +10,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
-	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 // intoLists returns path unchanged. It is the cut function of completePaths for flags whose path may lead into a list.
@@ -72,10 +71,8 @@ func (o *repoOptions) completePaths(format func(treediff.Path) string, suffix st
 	}
 }
 
-// valuePaths returns the paths of an app's values, within the time that a completion has.
+// valuePaths returns the paths of an app's values.
 func (o *repoOptions) valuePaths(ctx context.Context, name string) ([]treediff.Path, error) {
-	ctx, cancel := context.WithTimeout(ctx, cli.CompletionTime)
-	defer cancel()
 	repo, err := o.openForCompletion(ctx)
 	if err != nil {
 		return nil, err

@@ -5,7 +5,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -26,8 +25,14 @@ func Arguments(argv []string) []string {
 	return argv[1:]
 }
 
-// CompletionTime limits how long a shell waits for completions.
-const CompletionTime = 2 * time.Second
+// LimitCompletion returns a context that ends after env.CompletionTime, if a shell asks for completions with env.Args.
+func LimitCompletion(ctx context.Context, env Env) (context.Context, context.CancelFunc) {
+	isCompletion := len(env.Args) > 0 && strings.HasPrefix(env.Args[0], cobra.ShellCompRequestCmd)
+	if !isCompletion || env.CompletionTime == 0 {
+		return context.WithCancel(ctx)
+	}
+	return context.WithTimeout(ctx, env.CompletionTime)
+}
 
 // completion completes the names of apps. It ignores errors, because a shell cannot show them.
 type completion struct {
@@ -72,9 +77,7 @@ func (c *completion) List(cmd *cobra.Command, _ []string, word string) ([]string
 
 // Offer returns the apps that start with the typed word and are not named yet. Each result gets the given prefix.
 func (c *completion) Offer(cmd *cobra.Command, before []string, prefix, word string) []string {
-	ctx, cancel := context.WithTimeout(cmd.Context(), CompletionTime)
-	defer cancel()
-	known := firstApps(ctx, c.sources)
+	known := firstApps(cmd.Context(), c.sources)
 	var named []app.ID
 	for _, name := range before {
 		named = append(named, inventory.AppsNamed(name, known)...)

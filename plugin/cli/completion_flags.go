@@ -59,13 +59,11 @@ func (c *Connection) completeNamespace(cmd *cobra.Command, _ []string, word stri
 
 // completeFromCluster offers the names that a callback reads from the cluster, or nothing after an error or a timeout.
 func (c *Connection) completeFromCluster(cmd *cobra.Command, word string, names func(context.Context, *cluster.Client) ([]string, error)) ([]string, cobra.ShellCompDirective) {
-	ctx, cancel := context.WithTimeout(cmd.Context(), CompletionTime)
-	defer cancel()
 	client, err := c.nonInteractiveClient()
 	if err != nil {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
-	found, err := names(ctx, client)
+	found, err := names(cmd.Context(), client)
 	if err != nil {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}

@@ -29,6 +29,8 @@ type Env struct {
 	// memory. If it is empty, they run in this process: each source still fails after a minute, but nothing bounds its
 	// memory, and a hostile one can end the process.
 	Executable string
+	// CompletionTime limits how long a shell waits for completions. Zero means no limit.
+	CompletionTime time.Duration
 	// Args holds the arguments as they were typed, since parsing loses their order. Main sets it.
 	Args []string
 }
