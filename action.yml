@@ -59,14 +59,14 @@ runs:
     - name: Restore an earlier build
       id: cache
       if: ${{ steps.choose.outputs.version == 'source' }}
-      uses: actions/cache/restore@9255dc7a253b0ccc959486e2bca901246202afeb # v5.0.1
+      uses: actions/cache/restore@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
       with:
         key: ${{ steps.choose.outputs.key }}
         path: ${{ steps.choose.outputs.built }}
 
     - name: Set up Go
       if: ${{ steps.choose.outputs.version == 'source' && steps.cache.outputs.cache-hit != 'true' }}
-      uses: actions/setup-go@924ae3a1cded613372ab5595356fb5720e22ba16 # v6.5.0
+      uses: actions/setup-go@d8cbb8045d7f43706b9177cceb36c1f91a6644d5 # v7.1.0
       with:
         go-version: stable
         cache: false # its key must be a file in the workspace
@@ -83,7 +83,7 @@ runs:
     # It is saved before any file of the pull request is read, and even if the job fails later.
     - name: Save the build
       if: ${{ steps.choose.outputs.version == 'source' && steps.cache.outputs.cache-hit != 'true' }}
-      uses: actions/cache/save@9255dc7a253b0ccc959486e2bca901246202afeb # v5.0.1
+      uses: actions/cache/save@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
       with:
         key: ${{ steps.choose.outputs.key }}
         path: ${{ steps.choose.outputs.built }}

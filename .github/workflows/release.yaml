@@ -27,7 +27,7 @@ jobs:
       packages: write # the image and the chart
       id-token: write # the signatures
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the release notes list the commits since the last tag
           persist-credentials: false

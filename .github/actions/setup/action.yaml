@@ -11,7 +11,7 @@ runs:
     - id: go
       shell: bash
       run: sed -n 's/^go \([0-9]*\.[0-9]*\).*/minor=\1/p' go.mod >> "$GITHUB_OUTPUT"
-    - uses: actions/setup-go@v6
+    - uses: actions/setup-go@v7
       with:
         go-version: ${{ steps.go.outputs.minor }}
         check-latest: true
@@ -20,7 +20,7 @@ runs:
       with:
         init-shell: none
     - if: inputs.job != ''
-      uses: actions/cache@v5
+      uses: actions/cache@v6
       with:
         path: |
           ~/.cache/go-build
