@@ -90,8 +90,8 @@ linters:
           files: ["**/internal/model/secret/*.go", "!$test"]
           deny: [{pkg: github.com/zricethezav/gitleaks/v8/detect, desc: "only tests run the engine; see docs/design/secrets.md"}]
         gitops-engine:
-          files: [*all, "!**/internal/model/manifest/*.go"]
-          deny: [{pkg: github.com/argoproj/gitops-engine, desc: *confined}]
+          files: [*all, "!**/internal/model/manifest/*.go", "!**/internal/model/syncrules/*.go"]
+          deny: [{pkg: github.com/argoproj/argo-cd/gitops-engine/v3, desc: *confined}]
         oci:
           files: [*all, "!**/internal/render/chart/*.go"]
           deny: [{pkg: oras.land/oras-go, desc: *confined}, {pkg: github.com/opencontainers/image-spec, desc: *confined}]
@@ -145,7 +145,7 @@ linters:
             - $gostd
             - go/ # of $gostd too, but go.yaml.in hides it
             - github.com/kubectl-apl/kubectl-apl
-            - github.com/argoproj/gitops-engine
+            - github.com/argoproj/argo-cd/gitops-engine/v3
             - github.com/aymanbagabas/go-udiff
             - github.com/bmatcuk/doublestar/v4
             - github.com/BurntSushi/toml

@@ -26,13 +26,13 @@ CHART_DIR ?= bin/chart
 comma := ,
 
 # The one place that names the version of golangci-lint.
-GOLANGCI_VERSION := v2.15.0
+GOLANGCI_VERSION := v2.16.0
 GOLANGCI := .cache/bin/golangci-lint-$(GOLANGCI_VERSION)
 
-GOVULNCHECK_VERSION := v1.10.0
+GOVULNCHECK_VERSION := v1.11.0
 GOVULNCHECK := .cache/bin/govulncheck-$(GOVULNCHECK_VERSION)
 
-DEADCODE_VERSION := v0.53.0
+DEADCODE_VERSION := v0.54.0
 DEADCODE := .cache/bin/deadcode-$(DEADCODE_VERSION)
 
 # It draws the picture of a terminal.
@@ -61,7 +61,7 @@ ASSETS := KUBEBUILDER_ASSETS='$(CURDIR)/$(CONTROLPLANE)'
 ARGOCD_SUM := $(shell cat hack/argocd.sh hack/tools.sh | git hash-object --stdin | cut -c 1-12)
 ARGOCD := .cache/argocd/$(CONTROLPLANE_HOST)-$(CONTROLPLANE_SUM)-$(ARGOCD_SUM)
 
-CONTROLLER_GEN_VERSION := v0.21.0
+CONTROLLER_GEN_VERSION := v0.23.0
 CONTROLLER_GEN := .cache/bin/controller-gen-$(CONTROLLER_GEN_VERSION)
 
 # The CRDs of Flux, Velero and Argo Workflows, which the tests of internal/controller/instances install.

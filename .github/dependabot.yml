@@ -12,14 +12,15 @@ updates:
     groups:
       kubernetes-and-helm: # Few combinations of these build.
         patterns:
+          - github.com/argoproj/argo-cd/gitops-engine/*
           - helm.sh/*
           - k8s.io/*
           - sigs.k8s.io/*
           - oras.land/*
           - github.com/open-policy-agent/cert-controller
     ignore:
-      - dependency-name: github.com/argoproj/gitops-engine # Its tags are older than the commit that we use.
-      - dependency-name: github.com/spf13/pflag # It follows kubectl: v1.1 adds [=true|false] to each switch in the help.
+      - dependency-name: github.com/itchyny/gojq # It follows Argo CD, since its releases change the results of expressions.
+      - dependency-name: github.com/argoproj/argo-cd/v3 # The tests run the version that App Platform ships.
   - package-ecosystem: github-actions
     directories: [/, /.github/actions/setup]
     schedule:

@@ -59,7 +59,7 @@ spec:
     image:
       description: An image with git, and with curl for a release or Go for a build.
       type: string
-      default: golang:1.26
+      default: golang:1.27
 ---
 "$[[ inputs.name ]]":
   stage: $[[ inputs.stage ]]

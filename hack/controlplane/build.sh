@@ -1,6 +1,6 @@
 #!/bin/sh
 # Builds the kube-apiserver and the etcd that go.mod beside it pins into a folder: build.sh DIR. They run on this machine,
-# whatever it cross-compiles for. What this script says is a part of the folder's name (Makefile, internal/testcluster).
+# whatever it cross-compiles for. What this script says is a part of the folder's name (Makefile, internal/test/testcluster).
 set -eu
 [ $# -eq 1 ] || { echo "usage: $0 DIR" >&2; exit 2; }
 mkdir -p "$1"

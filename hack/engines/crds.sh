@@ -12,7 +12,7 @@ mkdir -p crds/flux
 
 # Flux's modules have only the types.
 helm=github.com/fluxcd/helm-controller/api/v2 source=github.com/fluxcd/source-controller/api/v1
-"$go" mod edit -require "${helm%/*}@v1.4.5" -require "${source%/*}@v1.7.4"
+"$go" mod edit -require "${helm%/*}@v1.7.3" -require "${source%/*}@v1.10.3"
 "$go" list -mod=mod -deps "$helm" "$source" >/dev/null
 "$generate" crd paths="$helm" paths="$source" output:crd:dir=flux
 cp flux/*_helmreleases.yaml flux/*_helmrepositories.yaml flux/*_ocirepositories.yaml crds/flux
@@ -21,10 +21,10 @@ take() {
 	"$go" mod download "$1"
 	install -m 644 "$("$go" list -m -f '{{.Dir}}' "$1")/$2" crds
 }
-velero=github.com/vmware-tanzu/velero@v1.18.3
+velero=github.com/vmware-tanzu/velero@v1.18.5
 take $velero config/crd/v1/bases/velero.io_backups.yaml
 take $velero config/crd/v1/bases/velero.io_restores.yaml
-take github.com/argoproj/argo-workflows/v4@v4.0.5 manifests/base/crds/full/argoproj.io_workflows.yaml
+take github.com/argoproj/argo-workflows/v4@v4.1.8 manifests/base/crds/full/argoproj.io_workflows.yaml
 
 # make looks for the folder, so it comes last.
 rm -rf "$out" "$out.tmp"

@@ -51,20 +51,32 @@ func (s *loading) loadJsonnet(main []string) *jsonnet.Program {
 	return program
 }
 
-// newerJsonnet matches what go-jsonnet 0.22 adds to the language: std.isNull, and numbers such as 1_000.
-var newerJsonnet = regexp.MustCompile(`std\.isNull\b|[\s(\[,:]\d+_\d`)
+// These expressions are compiled when they are needed, not at each start of the process.
+const (
+	// newerJsonnet matches what go-jsonnet 0.22 adds or computes differently: four functions, and numbers such as 1_000.
+	newerJsonnet = `std\.(isNull|objectRemoveKey|removeAt|remove)\b|[\s(\[,:]\d+_\d`
+	// newerYAMLStream matches what std.parseYaml of 0.22 splits differently: text after ---, and an empty document.
+	newerYAMLStream = `(?m)^---(.|\n---|\n?\z)`
+)
+
+// differsInOlderJsonnet reports whether go-jsonnet 0.21 may refuse a program, or give another result than 0.22.
+func differsInOlderJsonnet(program *jsonnet.Program) bool {
+	texts := slices.Collect(maps.Values(program.Texts))
+	has := func(expression string) bool { return slices.ContainsFunc(texts, regexp.MustCompile(expression).Match) }
+	return has(newerJsonnet) || (has(`std\.parseYaml\b`) && has(newerYAMLStream))
+}
 
 // evaluate returns the output of each Jsonnet file, by its name.
 func (d *directory) evaluate(ctx context.Context) (map[string][]byte, error) {
 	if d.program == nil {
 		return nil, nil
 	}
+	if differsInOlderJsonnet(d.program) && !d.version.Has(argoversion.NewerJsonnet) {
+		return nil, Unsupported("its result can depend on go-jsonnet 0.22, which is built in, but comes only with %s", argoversion.NewerJsonnet.Versions())
+	}
 	texts, err := d.evaluator.Evaluate(ctx, d.program)
 	if errors.Is(err, jsonnet.ErrOutside) || errors.Is(err, errors.ErrUnsupported) {
 		return nil, Unsupported("%s", err)
-	}
-	if err != nil && d.version.MayHave(argoversion.NewerJsonnet) && slices.ContainsFunc(slices.Collect(maps.Values(d.program.Texts)), newerJsonnet.Match) {
-		return nil, Unsupported("it may need go-jsonnet 0.22, which is not built in, and comes with %s: %s", argoversion.NewerJsonnet.Versions(), err)
 	}
 	if err != nil {
 		return nil, err

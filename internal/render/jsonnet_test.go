@@ -60,7 +60,7 @@ func TestJsonnet(t *testing.T) {
 		"one file in three ways":  {"", object("(import 'n') + (importstr 'n') + (importbin 'n')[0]"), files{"web/n": "1"}, "j=1149."},
 		"an unused import":        {"", "local a = import 'gone', b = import '/b', c = import 'c';" + object("'x'"), files{"web/c": "{"}, "j=x."},
 		"a missing import":        {"", "\n import 'gone'", nil, "fails: web/j.jsonnet:2:2: the import of gone finds no file"},
-		"a newer function":        {"", "if std.isNull(1) then [] else []", nil, "unsupported: it may need go-jsonnet 0.22"},
+		"a newer function":        {"", "if std.isNull(1) then [] else []", nil, "unsupported: its result can depend on go-jsonnet 0.22"},
 		"an escape in its path":   {"", object(`importstr '\u0076'`), everywhere, "unsupported: web/j.jsonnet:1:72: the path of an import has an escape"},
 		"files that import again": {"", object("(import 'a').v"), files{"web/a": "{v: (import 'b').v, w: 'w'}", "web/b": "{v: (import 'a').w}"}, "j=w."},
 	} {

@@ -22,8 +22,8 @@ func TestSweep(t *testing.T) {
 		t.Run(how, func(t *testing.T) {
 			repo := gittest.NewWith(t, map[string]string{"tracked": "1"})
 			stays := []string{
-				"other/" + name,                               // a folder that is not written to
-				".kubectl-apl-ABC.tmp",                        // too short
+				"other/" + name,        // a folder that is not written to
+				".kubectl-apl-ABC.tmp", // too short
 				".kubectl-apl-abcdefghijklmnopqrstuvwxy2.tmp", // other letters
 				name + ".bak", "x" + name,
 				"a/.kubectl-apl-ABCDEFGHIJKLMNOPQRSTUVWXY3.tmp/file", // a folder

@@ -38,7 +38,7 @@ const (
 	ServerSideRBAC
 	// HelmVersion4 means that Helm 4 renders the charts, and that helm.version of a source can be v4.
 	HelmVersion4
-	// NewerJsonnet is go-jsonnet 0.22. Older versions have 0.21, which is built in.
+	// NewerJsonnet is go-jsonnet 0.22, which is built in. Older versions have 0.21.
 	NewerJsonnet
 	// SyncLeavesStatus means that a sync with RespectIgnoreDifferences does not write an object's status back, which stalls a
 	// root app (argo-cd pull request 28201).

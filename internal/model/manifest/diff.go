@@ -1,11 +1,12 @@
 package manifest
 
 import (
+	"context"
 	"fmt"
 	"math"
 	"slices"
 
-	"github.com/argoproj/gitops-engine/pkg/diff"
+	"github.com/argoproj/argo-cd/gitops-engine/v3/pkg/diff"
 	"github.com/go-logr/logr"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
@@ -165,7 +166,7 @@ func canonical(object *unstructured.Unstructured) (out *unstructured.Unstructure
 			err = errNotComparable
 		}
 	}()
-	result, err := diff.Diff(object.DeepCopy(), nil, diff.WithLogr(logr.Discard()))
+	result, err := diff.Diff(context.Background(), object.DeepCopy(), nil, diff.WithLogr(logr.Discard())) // Only a server-side diff uses the context.
 	if err != nil {
 		return nil, errNotComparable
 	}

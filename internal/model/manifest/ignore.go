@@ -20,7 +20,7 @@ const maxQueryTime = time.Second
 // Ignore excludes fields from a comparison, like an entry of an Application's spec.ignoreDifferences. It follows Argo
 // CD's diff_normalizer.go.
 type Ignore struct {
-	group, kind     glob.Glob
+	group, kind     *glob.Pattern
 	namespace, name string
 	pointers        [][]string
 	queries         []*gojq.Code

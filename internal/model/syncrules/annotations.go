@@ -1,10 +1,7 @@
 package syncrules
 
 import (
-	"slices"
 	"strings"
-
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
@@ -44,22 +41,12 @@ func IgnoredPointers(tree object) []string {
 
 // annotated reports whether an annotation's comma-separated list has an option.
 func annotated(tree object, key, option string) bool {
-	return hasAny(kubefields.NestedString(tree, "metadata", "annotations", key), option)
-}
-
-// hasAny reports whether a comma-separated list has one of the items.
-func hasAny(list string, items ...string) bool {
-	for item := range strings.SplitSeq(list, ",") {
-		if slices.Contains(items, strings.TrimSpace(item)) {
+	for item := range strings.SplitSeq(kubefields.NestedString(tree, "metadata", "annotations", key), ",") {
+		if strings.TrimSpace(item) == option {
 			return true
 		}
 	}
 	return false
-}
-
-// annotationsOf returns an object's annotations as a sync reads them: none at all, if one of them is not a string.
-func annotationsOf(tree object) map[string]string {
-	return (&unstructured.Unstructured{Object: tree}).GetAnnotations()
 }
 
 // The sync options with which Argo CD deletes an object in order to change it.

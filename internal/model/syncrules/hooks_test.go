@@ -2,8 +2,12 @@ package syncrules
 
 import "testing"
 
-// The wanted values are those of gitops-engine's packages hook and ignore, as Argo CD 3.2 has them.
+// The wanted values are those of Argo CD 3.2, so a newer gitops-engine that differs fails here.
 func TestHooks(t *testing.T) {
+	const (
+		argoDeletePolicy = "argocd.argoproj.io/hook-delete-policy"
+		helmDeletePolicy = "helm.sh/hook-delete-policy"
+	)
 	type verdict struct{ hook, applied, updated bool }
 	var (
 		ordinary  = verdict{applied: true, updated: true}

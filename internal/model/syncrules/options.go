@@ -32,7 +32,7 @@ func OptionsWith(app *argocd.Application, serverSideDiff bool) Options {
 		return Options{}
 	}
 	compares := func(option string) bool {
-		return hasAny(annotationsOf(app.Object())["argocd.argoproj.io/compare-options"], option)
+		return annotated(app.Object(), "argocd.argoproj.io/compare-options", option)
 	}
 	destination := kubefields.NestedMap(app.Object(), "spec", "destination")
 	return Options{

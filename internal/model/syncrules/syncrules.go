@@ -1,6 +1,8 @@
 // Package syncrules describes how a sync of Argo CD sends a manifest to the API server.
 package syncrules
 
+import "github.com/argoproj/argo-cd/gitops-engine/v3/pkg/sync/common"
+
 // Updated reports whether a sync updates the old object in place, and does not create it again.
 func Updated(before, after map[string]any) bool {
 	return updated(before, after, HasOption(after, ForceOption))
@@ -18,7 +20,7 @@ func updated(before, after map[string]any, isForced bool) bool {
 
 // survives reports whether a sync applies the object, and no policy for hooks has deleted the old one by then.
 func survives(before, after map[string]any) bool {
-	return Applied(after) && !deletes(after, beforeCreation) && !deletes(before, afterSuccess)
+	return Applied(after) && !deletes(after, common.HookDeletePolicyBeforeHookCreation) && !deletes(before, common.HookDeletePolicyHookSucceeded)
 }
 
 // Partial reports whether the object turns validation off, as Argo CD asks of a manifest that has only some fields of
