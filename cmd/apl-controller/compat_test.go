@@ -11,7 +11,7 @@ import (
 )
 
 // helpLine matches a flag in the help, with its type and its default. A description that says "(default: " is prose.
-var helpLine = regexp.MustCompile(`(?m)^ +(?:-\w, )?(--[a-z-]+)( [a-zA-Z]+)?  .*?( \(default [^)]*\))?$`)
+var helpLine = regexp.MustCompile(`(?m)^ +(?:-\w, )?(--[a-z-]+)(?:\[=true\|false\])?( [a-zA-Z]+)?  .*?( \(default [^)]*\))?$`)
 
 func flagsOfHelp(help string) map[string]bool {
 	flags := map[string]bool{}

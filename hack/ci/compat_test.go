@@ -50,6 +50,9 @@ func testReleasedInputs(t *testing.T, releasedDir string) {
 	for released, current := range map[string]string{"action.yml": "action.yml", "gitlab.yml": "ci/gitlab.yml"} {
 		have := declaredInputs(t, "../../"+current)
 		for name, want := range declaredInputs(t, releasedDir+released) {
+			if want.Default == "golang:1.26" { // The image has to build this commit.
+				want.Default = "golang:1.27"
+			}
 			if diff := cmp.Diff(want, have[name]); diff != "" {
 				t.Errorf("%s: the input %s is gone or has changed (-released +now):\n%s", current, name, diff)
 			}

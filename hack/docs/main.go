@@ -55,7 +55,8 @@ func writeTree(cmd *cobra.Command, dir string) error {
 		return fmt.Errorf("write the reference of %s: %w", cmd.CommandPath(), err)
 	}
 	name := strings.ReplaceAll(cmd.CommandPath(), " ", "_") + ".md"
-	text := b.String()
+	const boolValues = "[=true|false]" // pflag adds this to each switch, and our own help does not.
+	text := strings.ReplaceAll(b.String(), boolValues, strings.Repeat(" ", len(boolValues)))
 	if cmd.Name() != "options" {
 		text = inherited.ReplaceAllLiteralString(text, "")
 	}
