@@ -104,11 +104,12 @@ func (l *leakRules) distinct(leaks []leak) (out []leak) {
 	return out
 }
 
-// acceptLeak reports whether a gitleaks match counts as a secret. References, placeholders, paths and digests do not.
+// acceptLeak reports whether a gitleaks match counts as a secret. References, placeholders, paths, digests and the IDs
+// of OAuth clients do not.
 // The before argument is the part of the match that precedes the secret.
 func acceptLeak(id, before, secret string) bool {
 	switch {
-	case isReference(secret), isPlaceholder(secret):
+	case isReference(secret), isPlaceholder(secret), IsClientID(id):
 		return false
 	case id == "curl-auth-user":
 		return checkUser(secret) == literal
@@ -125,7 +126,8 @@ func acceptLeak(id, before, secret string) bool {
 	if tierOf(name) != plain {
 		return checkText(name, secret) == literal
 	}
-	return !isMetadataKey(name) && isRandom(secret, minGeneric) && !isGeneratedID(secret)
+	isPublic := isMetadataKey(name) || IsClientID(name)
+	return !isPublic && isRandom(secret, minGeneric) && !isGeneratedID(secret)
 }
 
 // mayBeGeneric reports whether text has a long word with a digit. If not, genericRule, the slowest rule, is skipped.

@@ -87,13 +87,13 @@ args: [--adafruit, %[1]s, --adafruit-id=%[1]s]
 adafruitKeys: [a, %[1]s]
 adafruitKey: {value: %[1]s}
 adafruit-id: {content: %[1]s}
-discord: {client: 1, discord_client: 123456789012345678}
+twitter: {client: 1, twitter_client: 1234567890987654321357924}
 `, adafruitKey),
 			want: map[string][]string{
 				"adafruit": leakHit("adafruit-api-key"), "env[0].value": leakHit("adafruit-api-key"), "args[1]": leakHit("adafruit-api-key"),
 				"args[2]": leakHit("adafruit-api-key"), "adafruitKeys[1]": leakHit("adafruit-api-key"),
 				"adafruitKey.value":   leakHit("adafruit-api-key"),
-				"adafruit-id.content": leakHit("adafruit-api-key"), "discord.discord_client": leakHit("discord-client-id"),
+				"adafruit-id.content": leakHit("adafruit-api-key"), "twitter.twitter_client": leakHit("twitter-api-key"),
 			},
 		},
 		"NameFarAway": {

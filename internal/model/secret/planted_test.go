@@ -150,7 +150,8 @@ func TestEveryRuleOfGitleaks(t *testing.T) {
 	}
 	d := New()
 	for _, id := range oracle.Config.OrderedRules {
-		if notOurs()[id] != "" && id != "private-key" {
+		isLeftOut := notOurs()[id] != "" && id != "private-key"
+		if isLeftOut || IsClientID(id) { // The rules for client IDs stay known, because exceptions name them.
 			continue
 		}
 		r := rand.New(rand.NewPCG(8, uint64(len(id))))

@@ -2,6 +2,7 @@ package secret
 
 import (
 	"net/url"
+	"slices"
 	"strings"
 )
 
@@ -127,6 +128,16 @@ func checkUser(s string) verdict {
 func checkSetting(m match) verdict { return byName(m).when(m.quoted || !isCode(m.value)) }
 func checkClause(m match) verdict  { return checkSetting(m).when(m.value != m.name) }
 func checkInline(m match) verdict  { return byName(m).when(m.value != m.name && !isCode(m.value)) }
+
+// checkQuotedKey checks the text after a quoted name and a colon. In a condition of a script, such as visible ? 'password' : 'text',
+// the name is no key, so the text counts only if it looks like a secret.
+func checkQuotedKey(m match) verdict {
+	lead := strings.TrimRight(m.before, nameBytes)
+	lead = strings.TrimRight(lead, "\"'\\")
+	lead = strings.TrimRight(lead, " \t")
+	isOperand := slices.ContainsFunc([]string{"?", "==", "!=", "case"}, func(operator string) bool { return strings.HasSuffix(lead, operator) })
+	return byName(m).when(!isOperand || looksSecret(m.value))
+}
 
 // checkSQL checks a password in SQL. Signs of SQL are an upper-case keyword, a statement such as CREATE USER earlier in
 // the line, or IDENTIFIED with a quoted value that looks like a secret.

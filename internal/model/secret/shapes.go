@@ -130,7 +130,7 @@ func textShapes() []shape {
 		{rule: RuleAssignment, scope: afterName, needs: "=", before: `(?:^|[^$({<>!\x60|+])$`, check: checkInline,
 			pattern: `(?:[ "':\]]*= *|=\\+)(` + inQuotes + `)|=\\*([^\s&;,"'\x60<>|=~\\][^\s&;,"'\x60<>|]*)`,
 			find:    "Server=db;Password=hunter;", leave: `rate({token="x9"}[5m])`},
-		{rule: RuleAssignment, scope: afterStem, needs: ":", before: `["']$`, check: byName,
+		{rule: RuleAssignment, scope: afterStem, needs: ":", before: `["']$`, check: checkQuotedKey,
 			pattern: `\\*" *: *\\?("[^"\n]*")|' *: *('[^'\n]*')`,
 			find:    `post '{"password":"hunter"}'`, leave: `post '{"password":"$PW"}'`},
 		{rule: RuleAssignment, scope: afterName, needs: ":", before: `[{,;(] *$`, check: checkClause,

@@ -105,6 +105,7 @@ func (w *walker) mapping(m map[string]any, outer tier, depth int) {
 	scanned := w.payloads(m, depth)
 	pair, valueKey := namedPair(m)
 	private := privatePart(m)
+	inAccount := outer == passwords && isAccount(m)
 	for k, v := range m {
 		w.key(k)
 		w.label = label{name: k}
@@ -130,6 +131,8 @@ func (w *walker) mapping(m map[string]any, outer tier, depth int) {
 			}
 			w.label = label{name: pair}
 			w.entry(RuleNamedEnv, t, v, m, depth)
+		case inAccount && describesAccount(k), outer != plain && isString && isIdentity(k, s):
+			w.entry(RuleNamedKey, w.tier(k), v, m, depth)
 		case outer == passwords, isOneOf(k, "value", "plaintext", "plainText", "literal", "raw", "content"),
 			// Charts create a Secret from the variables listed under "secrets" or "secretEnv".
 			isOneOf(outer, secretOrName, objectName) && envNameForm().MatchString(k):

@@ -87,6 +87,9 @@ func (s *Scanner) Values(id app.ID, file string, doc *values.Document, above int
 func (s *Scanner) Rendered(id app.ID, file string, doc *values.Document, above int, paths []values.Path) []finding.Finding {
 	var hits []secret.Hit
 	for _, path := range paths {
+		if len(path) > 0 && secret.IsClientID(path[len(path)-1].Key) { // Charts put it beside the client's secret.
+			continue
+		}
 		hits = append(hits, secret.Hit{Path: s.detector.MaskPath(path), Rule: secret.RuleRendered, Severity: finding.Error})
 	}
 	r := report{Scanner: s, id: id, file: file}
