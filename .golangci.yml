@@ -151,6 +151,7 @@ linters:
             - github.com/BurntSushi/toml
             - github.com/distribution/reference
             - github.com/evanphx/json-patch/v5
+            - gopkg.in/evanphx/json-patch.v4
             - github.com/go-git/
             - github.com/go-logr/logr
             - github.com/Masterminds/semver/v3

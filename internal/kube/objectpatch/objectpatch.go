@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	jsonpatch "github.com/evanphx/json-patch/v5"
+	jsonpatch "gopkg.in/evanphx/json-patch.v4"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	kubejson "k8s.io/apimachinery/pkg/util/json"
 	"k8s.io/apimachinery/pkg/util/strategicpatch"
@@ -60,7 +60,7 @@ func Parse(name, patchType string, text []byte) (Patch, error) {
 	switch {
 	case patchType == JSON:
 		p.operations, err = jsonpatch.DecodePatch(asJSON)
-		if err != nil || !isList {
+		if err != nil || !isList || slices.ContainsFunc(p.operations, isInvalid) {
 			return Patch{}, fmt.Errorf(`%s: --type json takes a list of operations, as in [{"op":"replace","path":"/spec/replicas","value":3}]`, name)
 		}
 	case isList:
@@ -128,9 +128,7 @@ func (p Patch) Apply(object map[string]any) (map[string]any, error) {
 	var patched []byte
 	switch p.patchType {
 	case JSON:
-		options := jsonpatch.NewApplyOptions()
-		options.AccumulatedCopySizeLimit = MaxSize
-		patched, err = p.operations.ApplyWithOptions(original, options)
+		patched, err = applyOperations(p.operations, original)
 	case Merge:
 		patched, err = jsonpatch.MergePatch(original, p.text)
 	default:
