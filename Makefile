@@ -57,9 +57,11 @@ CONTROLPLANE_SUM := $(shell cd $(CONTROLPLANE_MODULE) && cat go.mod go.sum build
 CONTROLPLANE := .cache/controlplane/kubernetes-$(CONTROLPLANE_VERSION)-$(CONTROLPLANE_HOST)-$(CONTROLPLANE_SUM)
 ASSETS := KUBEBUILDER_ASSETS='$(CURDIR)/$(CONTROLPLANE)'
 
-# A real Argo CD for test-e2e, with the Helm that it runs and a kube-controller-manager.
+# A real Argo CD, with the Helm and the Kustomize that it runs. The current one is 3.6.3 with Helm 4, and the older one 3.4.3 with Helm 3.
+ARGOCD_RELEASE ?= current
 ARGOCD_SUM := $(shell cat hack/argocd.sh hack/tools.sh | git hash-object --stdin | cut -c 1-12)
-ARGOCD := .cache/argocd/$(CONTROLPLANE_HOST)-$(CONTROLPLANE_SUM)-$(ARGOCD_SUM)
+ARGOCDS := .cache/argocd/$(CONTROLPLANE_HOST)-$(CONTROLPLANE_SUM)-$(ARGOCD_SUM)
+ARGOCD := $(ARGOCDS)/$(ARGOCD_RELEASE)
 
 CONTROLLER_GEN_VERSION := v0.23.0
 CONTROLLER_GEN := .cache/bin/controller-gen-$(CONTROLLER_GEN_VERSION)
@@ -221,7 +223,7 @@ test-short: test
 
 .PHONY: test-apiserver
 test-apiserver: controlplane ## Run the tests that need an API server, which is built on first use
-	@hack/tools.sh helm platform-helm
+	@hack/tools.sh helm older-helm
 	$(ASSETS) hack/run-tests.sh apiserver '' $(GO_TEST)
 
 # With cgo, which the detector needs, Kustomize's support for Go plugins takes the C linker and keeps all dead code.
@@ -253,19 +255,25 @@ E2E_TEST = $(ASSETS) ARGOCD_ASSETS='$(CURDIR)/$(ARGOCD)' PATH='$(CURDIR)/bin':"$
 .PHONY: argocd
 argocd: build controlplane $(ARGOCD)/argocd
 	@command -v redis-server >/dev/null || { echo 'redis-server not found; install it, Argo CD needs it'; exit 1; }
-	@hack/tools.sh helm kustomize
+	@hack/tools.sh helm older-helm
+
+KUSTOMIZE_TEST = PATH='$(CURDIR)/$(ARGOCD)':"$$PATH" $(TEST) -vet=off -count 1 -tags e2e -run '^TestKustomizeProgram' ./internal/render
 
 # Each test has its own Argo CD, and mostly waits for its polls. inParallel limits how many run at once.
 .PHONY: test-argocd
 test-argocd: argocd ## Run the move, the controller and a short judge on a real Argo CD, which is installed on first use
-	$(E2E_TEST) -tags e2e -run '^TestKustomizeProgram' ./internal/render
+	$(KUSTOMIZE_TEST)
 	$(E2E_TEST) -tags e2e -short -parallel 16 -timeout 35m ./internal/test/e2e
 
 .PHONY: test-e2e
 test-e2e: argocd $(KUBECTL) ## Run all tests on a real Argo CD and its Helm
 	KUBECTL='$(CURDIR)/$(KUBECTL)' $(E2E_TEST) -tags e2e,long -parallel 16 -timeout 35m ./internal/test/e2e
 	HELM='$(CURDIR)/$(ARGOCD)/helm' $(E2E_TEST) -tags e2e,long -run '^TestHelmProgram' ./internal/render/chart
-	$(E2E_TEST) -tags e2e -run '^TestKustomizeProgram' ./internal/render
+	$(KUSTOMIZE_TEST)
+
+.PHONY: test-e2e-older
+test-e2e-older: ## Do what test-e2e does on Argo CD 3.4.3 with Helm 3, as in App Platform before v6.4
+	@$(MAKE) --no-print-directory test-e2e ARGOCD_RELEASE=older
 
 .PHONY: test-judge
 test-judge: argocd ## Hold diff --base to a real Argo CD on generated changes (JUDGE_CHANGES=300, JUDGE_SEED=1, JUDGE_DIR=DIR)
@@ -302,9 +310,9 @@ BENCH_FILES = $(shell grep -rl --include='*_test.go' '^$(if $(BENCH),func Benchm
 BOUND_BENCHMARKS = $(shell sed -n '\|^//bench:bound$$|{n;s/^func \([A-Za-z]*\).*/\1/p;}' $(BENCH_FILES) | paste -s -d '|' -)
 
 .PHONY: bench
-bench: build controlplane $(KUBECTL) $(ARGOCD)/argocd ## Run the benchmarks that have a bound, one package after the other (BENCH=regexp for others)
-	@hack/tools.sh kustomize
-	KUBECTL='$(CURDIR)/$(KUBECTL)' HELM='$(CURDIR)/$(ARGOCD)/helm' $(GO) test -vet=off -tags apiserver -p 1 -run '^$$' \
+bench: build controlplane $(KUBECTL) ## Run the benchmarks that have a bound, one package after the other (BENCH=regexp for others)
+	@hack/tools.sh kustomize older-helm
+	KUBECTL='$(CURDIR)/$(KUBECTL)' HELM="$$(command -v older-helm)" $(GO) test -vet=off -tags apiserver -p 1 -run '^$$' \
 		-bench '$(or $(BENCH),^($(BOUND_BENCHMARKS))$$)' -benchmem -timeout 30m $(sort $(dir $(BENCH_FILES)))
 
 # Go fuzzes one target at a time.
@@ -375,7 +383,7 @@ CHECKS := check-fmt check-mod lint vet check-dead check-generated
 CI_STEPS := $(CHECKS) check-readme test-all test-apiserver test-install test-race test-argocd
 
 # test-draws, test-release, test-race-all and test-e2e run all that test-all, test-install, test-race and test-argocd do.
-FULL_STEPS := $(CHECKS) check-readme test-draws test-apiserver test-release test-race-all test-long check-krew test-e2e test-pods
+FULL_STEPS := $(CHECKS) check-readme test-draws test-apiserver test-release test-race-all test-long check-krew test-e2e test-e2e-older test-pods
 
 # Makes the targets $1 in turn, stops at the first that fails, and ends with the time of each.
 define steps
@@ -445,9 +453,9 @@ $(CONTROLPLANE)/kube-apiserver:
 	@echo "building kube-apiserver and etcd, once; this takes some minutes"
 	GO='$(GO)' $(CONTROLPLANE_MODULE)/build.sh '$(@D)'
 
-$(ARGOCD)/argocd:
-	@echo "installing Argo CD and building kube-controller-manager, once; this takes some minutes"
-	GO='$(GO)' hack/argocd.sh '$(@D)'
+$(ARGOCDS)/%/argocd:
+	@echo "building Argo CD and kube-controller-manager, once; this takes some minutes"
+	GO='$(GO)' hack/argocd.sh $* '$(@D)'
 
 $(ENGINES): | $(CONTROLLER_GEN)
 	GO='$(GO)' hack/engines/crds.sh '$(CURDIR)/$(@D)' '$(CURDIR)/$(CONTROLLER_GEN)'

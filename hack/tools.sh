@@ -5,8 +5,8 @@
 set -eu
 cache=$(cd .cache && pwd -P)
 
-# The one place that names the versions of these programs, as packages of conda-forge. The prefix platform- keeps
-# your own argocd or helm from being taken for the platform's.
+# The one place that names the versions of these programs, as packages of conda-forge. The prefix older- keeps
+# your own argocd or helm from being taken for those of App Platform before v6.4.
 package() {
 	case $1 in
 	actionlint) echo actionlint=1.7.12 ;;
@@ -15,8 +15,8 @@ package() {
 	goreleaser) echo goreleaser=2.11.2 ;;
 	helm) echo kubernetes-helm=4.2.0 ;;
 	kustomize) echo kustomize=5.8.1 ;; # as in Argo CD 3.4
-	platform-argocd) echo argocd-cli=3.4.3 ;; # as in App Platform v6.0; the program has the servers too
-	platform-helm) echo kubernetes-helm=3.19.0 ;; # Argo CD 3.4 ships 3.19.4, which treats values alike
+	older-argocd) echo argocd-cli=3.4.3 ;; # as in App Platform v6.0; the program has the servers too
+	older-helm) echo kubernetes-helm=3.19.0 ;; # Argo CD 3.4 ships 3.19.4, which treats values alike
 	pre-commit) echo pre-commit=4.7.0 ;;
 	shellcheck) echo shellcheck=0.11.0 ;;
 	syft) echo syft=1.44.0 ;;
@@ -26,7 +26,7 @@ package() {
 # has_major PROGRAM PACKAGE succeeds unless a program tells another major version than the package has. GitHub's runners
 # come with Helm 3. Only the programs whose output the tests compare are asked.
 has_major() {
-	case $1 in helm | kustomize | platform-helm) ;; *) return 0 ;; esac
+	case $1 in helm | kustomize | older-helm) ;; *) return 0 ;; esac
 	pinned=${2#*=}
 	"$1" version 2>/dev/null | grep -Eo 'v[0-9]+\.' | head -n 1 | grep -qxF "v${pinned%%.*}."
 }
@@ -63,5 +63,5 @@ for program; do
 		touch "$dir/.complete"
 	fi
 	mkdir -p bin/tools
-	ln -sf "$dir/bin/${program#platform-}" "bin/tools/$program"
+	ln -sf "$dir/bin/${program#older-}" "bin/tools/$program"
 done

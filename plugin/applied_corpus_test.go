@@ -1,13 +1,18 @@
 package plugin_test
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 
@@ -36,5 +41,45 @@ func TestCorpusWithoutInputs(t *testing.T) {
 		if code != step.code || !strings.Contains(out, step.want) {
 			t.Fatalf("%v: exit code %d, want %d and %q:\n%s%s", step.args, code, step.code, step.want, out, errOut)
 		}
+	}
+}
+
+// TestCurrentReleases moves the default install of each current release with no exception, and upgrades it to the next. If APL_CORE is
+// a clone that has their tags, the move is proven on their charts too.
+func TestCurrentReleases(t *testing.T) {
+	part.LeaveToGate(t)
+	apps := map[string]int{"v6.6.0": 71, "v7.0.0-rc.2": 66}
+	tags := shared.Releases()
+	for i, tag := range tags {
+		t.Run(tag, func(t *testing.T) {
+			repo := filepath.Join(t.TempDir(), "values")
+			fixture.Check(t, os.CopyFS(repo, os.DirFS(shared.Release(t, tag, "values-repo"))))
+			commitAll(t, repo)
+			charts := os.Getenv("APL_CORE")
+			run := func(want string, args ...string) {
+				t.Helper()
+				code, out, errOut := runMain(t, append(args, "--repo", repo, "--charts="+charts, "--offline")...)
+				if code != plugin.ExitDone || !regexp.MustCompile(want).MatchString(out) {
+					t.Fatalf("%v: exit code %d, want 0 and %q:\n%s%s", args, code, want, out, errOut)
+				}
+			}
+			verify, proven := "--verify=none", 0
+			if charts != "" {
+				verify, proven = "--verify=values", apps[tag]
+			}
+			run(fmt.Sprintf(`^%d of %[1]d apps committed.*\(%d of %[1]d proven equal, Helm v4`, apps[tag], proven),
+				"migrate", "--with-artifacts", "-f", shared.Release(t, tag, "applications.yaml"), "--backup=none", verify)
+			run("^PASSED", "validate", "--skip-charts")
+			if i+1 == len(tags) {
+				return
+			}
+			if charts == "" { // An app with an override is held unless its charts are there.
+				custom := layout.CustomFile(app.ID{Namespace: "tekton-pipelines", Release: "tekton-pipelines"})
+				fixture.Check(t, os.WriteFile(filepath.Join(repo, custom), nil, 0o600))
+				commitAll(t, repo)
+			}
+			next := tags[i+1]
+			run(fmt.Sprintf(`^\d+ apps: %d to update, \d+ skipped\.`, apps[next]), "reconcile", "-f", shared.Release(t, next, "applications.yaml"))
+		})
 	}
 }

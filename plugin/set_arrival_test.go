@@ -101,9 +101,9 @@ func TestFirstLineOfAnEdit(t *testing.T) {
 		"an ignored field": {
 			files{"apps/shop.yaml": plain + "  ignoreDifferences: [{group: apps, kind: Deployment, jsonPointers: [/spec/replicas]}]\n"}, replicas, "^Warning: ignoreDifferences", "",
 		},
-		"one that an annotation may ignore": {
+		"one that an annotation ignores": {
 			withField("name: web", "annotations: {argocd.argoproj.io/ignore-differences: 'jsonPointers: [/spec/replicas]'}"), replicas,
-			"^Warning: this change starts no sync.*Argo CD 3.6 or later", "sync-not-started",
+			"^Warning: ignoreDifferences.*Argo CD is 3.6; with 3.2", "",
 		},
 		"no automated sync": {files{"apps/shop.yaml": manual(plain)}, replicas, "^OK.*Next.*argocd app sync shop$", "argocd app sync shop"},
 		"nor in its owner": {
@@ -164,9 +164,12 @@ func TestRemovalThatMayNotArrive(t *testing.T) {
 		"blog/Chart.yaml": "{apiVersion: v2, name: blog, version: 1.0.0, dependencies: [{name: shop, version: 1.0.0, repository: 'file://../shop'}]}", "blog/values.yaml": "",
 	})
 	const remove = "set resources deployment/web --limits=cpu=0 --app blog"
-	r.expect(t, remove, 0, "^Warning: a removal does not hold under Helm 4")
+	r.expect(t, remove, 0, "^OK.*apps/blog.yaml") // That place holds under both versions.
 	r.expect(t, remove+" --helm 3", 0, "^OK.*blog/values.yaml")
 	r.expect(t, remove+" --helm 4", 0, "^OK.*apps/blog.yaml")
+	r.write(t, r.path("blog/values.yaml"), "shop: {resources: {limits: {cpu: null}}}\n")
+	r.expect(t, "diff --base HEAD --fail-on warning", 1, "null-depends-on-helm")
+	r.write(t, r.path("blog/values.yaml"), "")
 	r.write(t, r.path("apps/shop.yaml"), teamApplication("shop", folderSource("shop, helm: {valuesObject: {resources: {limits: {cpu: null}}}}")))
 	r.expect(t, "diff --base HEAD --fail-on warning", 1, "null-dropped")
 }

@@ -58,9 +58,9 @@ jobs:
       - uses: ./.github/actions/setup
         with:
           job: ${{ matrix.step }}
-      - if: matrix.step == 'test-release' || matrix.step == 'test-argocd' || matrix.step == 'test-e2e'
+      - if: matrix.step == 'test-release' || matrix.step == 'test-argocd' || startsWith(matrix.step, 'test-e2e')
         run: sudo apt-get update -q
-      - if: matrix.step == 'test-argocd' || matrix.step == 'test-e2e'
+      - if: matrix.step == 'test-argocd' || startsWith(matrix.step, 'test-e2e')
         run: sudo apt-get install -qy --no-install-recommends redis-server
       - run: make ci CI_STEPS="$STEP"
         env:

@@ -30,8 +30,7 @@ func (r *run) checkValues(ctx context.Context, u *unit) []finding.Finding {
 		c.chart(ctx, managed, custom)
 		c.overrides(ctx, managed, custom)
 		if r.in.Config.Helm == helmversion.Both {
-			at := finding.Finding{App: u.id.String(), File: layout.ApplicationFile(u.id)}
-			c.findings = append(c.findings, helmtemplate.KeysThatDiffer(at, c.loaded, c.files, r.in.Detector)...)
+			c.helmDifferences(ctx, managed, custom)
 		}
 	}
 	return c.findings

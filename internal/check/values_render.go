@@ -9,8 +9,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	apps "github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -44,6 +46,17 @@ func (r *run) count(objects syncrisk.Counts) {
 func (c *valueCheck) app(managed, custom *values.Document) cause.App {
 	a := apps.App{ID: c.unit.id, Application: c.unit.application.app, Managed: managed, Custom: custom}
 	return cause.NewApp(a, c.loaded, c.run.renderedFor())
+}
+
+// helmDifferences adds a finding for each key with which Helm 3 and Helm 4 render other objects.
+func (c *valueCheck) helmDifferences(ctx context.Context, managed, custom *values.Document) {
+	var release helmtemplate.Input
+	if c.loaded != nil {
+		a := apps.App{ID: c.unit.id, Application: c.unit.application.app, Managed: managed, Custom: custom}
+		release = cause.NewApp(a, c.loaded, c.run.in.Cluster).Input
+	}
+	at := finding.Finding{App: c.unit.id.String(), File: layout.ApplicationFile(c.unit.id)}
+	c.findings = append(c.findings, release.HelmDifferences(ctx, at, c.files, c.run.in.Detector)...)
 }
 
 // renders reports whether the check should render the app. It skips an app whose render could fail for a reason that

@@ -103,6 +103,9 @@ func (c *controller) lagOf(ctx context.Context, t target, live *liveApp, root *a
 	case !t.file.chart.Matches(live.chart) || reads.Differs(t.file.values):
 		lag.Reason = controllerstatus.NotApplied
 		lag.Message = notApplied
+		if root != nil && root.RollbackHold() != "" {
+			lag.Message += ": " + root.RollbackHold()
+		}
 	case liveapps.Failing(live.Application):
 		lag.Reason = controllerstatus.SyncFailing
 		lag.Message = "Argo CD fails to sync it"
@@ -113,6 +116,9 @@ func (c *controller) lagOf(ctx context.Context, t target, live *liveApp, root *a
 	case pause.Skipped(live.Application):
 		lag.Reason = controllerstatus.Paused
 		lag.Message = "Argo CD does not sync its values while it is paused"
+	case live.RollbackHold() != "":
+		lag.Reason = controllerstatus.NotSynced
+		lag.Message = live.RollbackHold()
 	default:
 		lag.Reason = controllerstatus.NotSynced
 		lag.Message = "Argo CD has not synced the values and the chart that git has"

@@ -102,7 +102,7 @@ func trim(object any) (any, error) {
 }
 
 func trimStatus(status map[string]any) {
-	keepOnly(status, "sync", "history", "operationState", "conditions")
+	keepOnly(status, "sync", "history", "operationState", "conditions", argocd.ResumeCodeField)
 	keepOnly(kubefields.NestedMap(status, "sync", "comparedTo"), "sources")
 	keepOnly(kubefields.NestedMap(status, "operationState"), "phase", "retryCount")
 	for _, condition := range kubefields.Nested[[]any](status, "conditions") {

@@ -152,7 +152,7 @@ func (r *round) sync(ctx context.Context) error {
 	if err != nil {
 		return r.fail(controllerstatus.ConfigInvalid, err)
 	}
-	r.helm = cmp.Or(config.Helm, move.AutoHelm)
+	r.helm = cmp.Or(config.Helm, helmversion.OfArgoCD)
 	return nil
 }
 

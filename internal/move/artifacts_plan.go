@@ -110,7 +110,7 @@ func (p *objectPlanner) scopes(ctx context.Context) (*artifact.Scopes, error) {
 }
 
 func (p *objectPlanner) readReleases(ctx context.Context, in *publish.Input, names []string, managed publish.Managed) (err error) {
-	in.Config.Helm, err = p.ResolveHelm(ctx, p.helm, nil, p.client)
+	in.Config.Helm, err = p.ResolveHelm(ctx, p.helm, nil, p.client, func() string { return argoCDInHead(ctx, p.repo, p.Charts) })
 	if err != nil {
 		return err
 	}

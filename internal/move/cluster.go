@@ -6,45 +6,9 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/preflight"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
-	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
 )
-
-// AutoHelm selects the Helm that the cluster's Argo CD runs. Until it is resolved, it acts as Helm 3.
-const AutoHelm helmversion.Major = "auto"
-
-// HelmOf resolves AutoHelm from the version of Argo CD, which is "" if unknown.
-func HelmOf(major helmversion.Major, argoCD string) helmversion.Major {
-	if major != AutoHelm {
-		return major
-	}
-	return helmversion.Of(facts.Cluster{ArgoCD: argoCD}.ArgoVersion())
-}
-
-// ResolveHelm replaces AutoHelm by the Helm version that Argo CD runs. It takes Argo CD's version from the recording,
-// or else from the cluster. It warns if that does not show the version. The recording and the client can be nil.
-func (d Deps) ResolveHelm(ctx context.Context, major helmversion.Major, recorded *recording.Cluster, client *cluster.Client) (_ helmversion.Major, err error) {
-	version := ""
-	switch {
-	case major != AutoHelm || recorded == nil && client == nil:
-		return HelmOf(major, version), nil
-	case recorded != nil:
-		version = recorded.Facts.ArgoCD.Version
-	default:
-		version, err = facts.ReadArgoVersion(ctx, client, d.Namespace)
-		if err != nil {
-			return HelmOf(major, ""), err
-		}
-	}
-	if _, err := argoversion.Parse(version); err != nil {
-		d.Warn("cannot read the version of Argo CD, so Helm 3 is assumed; set --helm")
-	}
-	return HelmOf(major, version), nil
-}
 
 // Reading reports progress: the number of Applications listed so far.
 func (d Deps) Reading(done int) { d.Progress("reading Applications", done, 0) }

@@ -68,6 +68,7 @@ func Collect(ctx context.Context, deps Deps, request CollectRequest) (result Col
 	if err != nil {
 		return result, err
 	}
+	chooseParser(ctx, r.repo, r.config, request.Helm)
 	in := collect.Input{Repo: r.repo, Config: r.config, Accept: request.Accept, WorkTree: request.NoCommit}
 	if err := r.readSubmissions(ctx, client, request.CatalogNamespace, &in); err != nil {
 		return result, err

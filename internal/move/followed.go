@@ -62,6 +62,7 @@ func (d Deps) guardFollowed(ctx context.Context, repo *gitrepo.Repo, plan *commi
 	if err != nil {
 		return err
 	}
+	chooseParser(ctx, repo, config, helmversion.OfArgoCD)
 	guard := followGuard{repo: repo, helm: config.Helm, plan: plan}
 	guard.upstream = func(path string) ([]byte, bool, error) { return repo.FileAt(ctx, upstream, path) }
 	for _, file := range files {

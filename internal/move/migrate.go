@@ -105,6 +105,8 @@ type migration struct {
 	objectPlanner
 	request MigrateRequest
 	input   migrate.Input
+	// deployedArgoCD returns the version of Argo CD that comes with the platform's charts, or "".
+	deployedArgoCD func() string
 	// isRemedyOffered is set by chooseRemedy.
 	isRemedyOffered bool
 	// configChanges is set by planHelmSetting.

@@ -1,6 +1,7 @@
 package move
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -21,9 +22,9 @@ const ruleHelmSetting = "helm-setting"
 // helmRecord is the paragraph of the commit message for the change of .apl.yaml.
 const helmRecord = "\nRecords helm: 4 in " + layout.ConfigFile + ", for the commands that read no cluster.\n"
 
-// planHelmSetting makes the commands that read no cluster use the Helm that the move has found. It adds helm: 4 to
-// .apl.yaml, or else warns of the difference. Helm 3 is never recorded: it is the default, and the setting would hide a
-// later upgrade of Argo CD from the commands that do read the cluster.
+// planHelmSetting makes the commands that read no cluster use the Helm that the move has found, if the platform's charts point to the
+// other one. It adds helm: 4 to .apl.yaml, or else warns of the difference. Helm 3 is never recorded, because the setting would hide a
+// later upgrade of Argo CD.
 func (m *migration) planHelmSetting(ctx context.Context, plan *migrate.Plan) error {
 	found := m.foundHelm()
 	if found == helmversion.Auto || m.request.Unattended {
@@ -33,7 +34,10 @@ func (m *migration) planHelmSetting(ctx context.Context, plan *migrate.Plan) err
 	if err != nil {
 		return fmt.Errorf("read %s: %w", layout.ConfigFile, err)
 	}
-	if followsArgoCD(text, found) {
+	deployed := HelmOf(helmversion.OfArgoCD, m.deployedArgoCD())
+	offline := cmp.Or(helmIn(text), deployed)
+	needsSetting := deployed != found && !followsArgoCD(text, found) // A killed run can have left it in the work tree alone.
+	if offline == found && !needsSetting {
 		return nil
 	}
 	change, obstacle := m.helmChange(ctx, plan, found, text)
@@ -43,10 +47,14 @@ func (m *migration) planHelmSetting(ctx context.Context, plan *migrate.Plan) err
 		plan.Summary.Files++
 		plan.Findings = append(plan.Findings, finding.Finding{Rule: ruleHelmSetting, Severity: finding.Info, File: layout.ConfigFile,
 			Message: "the move records helm: 4 in " + layout.ConfigFile + ", for the commands that read no cluster"})
-	case helmIn(text).Is4() != found.Is4():
+	case offline != found && !found.Is4():
 		plan.Findings = append(plan.Findings, finding.Finding{Rule: ruleHelmSetting, Severity: finding.Warning, File: layout.ConfigFile,
-			Message: fmt.Sprintf("other commands will not use Helm %s until %s has helm: %[1]s; %[3]v", found, layout.ConfigFile, obstacle),
-			Next:    finding.Advicef("write helm: %s in %s, and commit it", found, layout.ConfigFile)})
+			Message: "the cluster's Argo CD runs Helm 3, but commands that read no cluster will use Helm 4",
+			Next:    finding.Advicef("write argocd: %s in %s, in place of any helm:, and commit it", m.input.ArgoCD, layout.ConfigFile)})
+	case offline != found:
+		plan.Findings = append(plan.Findings, finding.Finding{Rule: ruleHelmSetting, Severity: finding.Warning, File: layout.ConfigFile,
+			Message: fmt.Sprintf("other commands will not use Helm 4 until %s has helm: 4; %v", layout.ConfigFile, obstacle),
+			Next:    finding.Advicef("write helm: 4 in %s, and commit it", layout.ConfigFile)})
 	}
 	return ctx.Err()
 }
@@ -55,9 +63,9 @@ func (m *migration) planHelmSetting(ctx context.Context, plan *migrate.Plan) err
 // Helm 4 stands for it.
 func (m *migration) foundHelm() helmversion.Major {
 	if _, err := argoversion.Parse(m.input.ArgoCD); err == nil {
-		return HelmOf(AutoHelm, m.input.ArgoCD)
+		return HelmOf(helmversion.OfArgoCD, m.input.ArgoCD)
 	}
-	if m.helm.Is4() {
+	if m.request.Helm == helmversion.V4 {
 		return helmversion.V4
 	}
 	return helmversion.Auto

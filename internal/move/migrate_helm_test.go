@@ -1,6 +1,7 @@
 package move_test
 
 import (
+	"cmp"
 	"context"
 	"os"
 	"path/filepath"
@@ -21,7 +22,7 @@ func TestMigrateRecordsHelm(t *testing.T) {
 	moved := p.git("clone", "rev-parse", "HEAD")
 	for name, tc := range map[string]struct {
 		reason            string
-		argoCD            string
+		argoCD, inGit     string // the version of the cluster, and of the platform's chart if that is not 3.4
 		helm              helmversion.Major
 		committed, edited string // .apl.yaml in HEAD, and in the work tree if it differs
 		ignored, isMoved  bool
@@ -29,6 +30,8 @@ func TestMigrateRecordsHelm(t *testing.T) {
 		want              string // .apl.yaml in HEAD afterwards
 		severity          finding.Severity
 	}{
+		"InGit":      {reason: "the platform's chart tells the version", argoCD: "v3.6.3", inGit: "v3.6.3"},
+		"NotInGit":   {reason: "without a version, other commands use Helm 4", argoCD: "v3.2.11", inGit: "latest", severity: finding.Warning},
 		"NoFile":     {reason: "later edits need the version", argoCD: "v3.5.1", want: "helm: 4\n", severity: finding.Info},
 		"OwnFile":    {reason: "the other bytes stay", argoCD: "v3.5.1", committed: own, want: own + "helm: 4\n", severity: finding.Info},
 		"Comments":   {reason: "a file can have no key", argoCD: "v3.5.1", committed: "# Ours.\n", want: "# Ours.\nhelm: 4\n", severity: finding.Info},
@@ -37,7 +40,7 @@ func TestMigrateRecordsHelm(t *testing.T) {
 		"Trial":      {reason: "the cluster wins over the flag", argoCD: "v3.2.11", helm: helmversion.V4},
 		"Recorded":   {reason: "the file is right", argoCD: "v3.5.1", committed: "helm: 4\n", want: "helm: 4\n"},
 		"Other":      {reason: "a value is never replaced", argoCD: "v3.5.1", committed: "helm: 3\n", want: "helm: 3\n", severity: finding.Warning},
-		"Auto":       {reason: "auto is Helm 3 without a cluster", argoCD: "v3.5.1", committed: "helm: auto\n", want: "helm: auto\n", severity: finding.Warning},
+		"Auto":       {reason: "auto follows the chart without a cluster", argoCD: "v3.5.1", committed: "helm: auto\n", want: "helm: auto\n", severity: finding.Warning},
 		"Follows":    {reason: "the version of Argo CD gives the Helm", argoCD: "v3.5.1", committed: "argocd: 3.5.1\n", want: "argocd: 3.5.1\n"},
 		"TooEarly":   {reason: "the file can be ahead too", argoCD: "v3.2.11", committed: "helm: 4\n", want: "helm: 4\n", severity: finding.Warning},
 		"Dirty":      {reason: "a draft is not committed", argoCD: "v3.5.1", committed: own, edited: own + "# Draft.\n", want: own, severity: finding.Warning},
@@ -55,6 +58,8 @@ func TestMigrateRecordsHelm(t *testing.T) {
 			}
 			p.git("clone", "reset", "--hard", start)
 			p.git("clone", "clean", "-fdx")
+			p.write("charts/argocd/Chart.yaml", "{name: argo-cd, version: 1.0.0, description: "+name+", appVersion: "+cmp.Or(tc.inGit, "v3.4.4")+"}\n")
+			p.commit("charts", "Set the version of Argo CD")
 			if tc.ignored {
 				p.write("clone/.gitignore", ".apl.yaml\n")
 			}
@@ -66,7 +71,7 @@ func TestMigrateRecordsHelm(t *testing.T) {
 				p.write("clone/.apl.yaml", tc.edited)
 			}
 			request := tc.request
-			request.Helm = move.AutoHelm
+			request.Helm = helmversion.OfArgoCD
 			if tc.helm != "" {
 				request.Helm = tc.helm
 			}

@@ -3,10 +3,12 @@ package move
 import (
 	"context"
 	"errors"
+	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/move/migrate"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/publish"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 )
 
@@ -26,6 +28,7 @@ func (m *migration) read(ctx context.Context) (migrate.Input, error) {
 			return m.planParts(ctx, in, written)
 		}
 	}
+	m.deployedArgoCD = sync.OnceValue(func() string { return inventory.ArgoCDOf(in.Applications, ChartFiles(ctx, m.Charts)) })
 	readApplications := m.readLive
 	if m.Snapshot != nil {
 		readApplications = m.readSnapshot
@@ -40,7 +43,10 @@ func (m *migration) read(ctx context.Context) (migrate.Input, error) {
 			return migrate.Input{}, err
 		}
 	}
-	m.helm = HelmOf(m.request.Helm, in.ArgoCD)
+	if in.ArgoCD == "" {
+		in.DeployedArgoCD = m.deployedArgoCD()
+	}
+	m.helm = HelmOf(m.request.Helm, KnownOr(in.ArgoCD, m.deployedArgoCD))
 	in.Config.Helm = m.helm
 	return in, nil
 }
@@ -111,7 +117,7 @@ func (m *migration) useRecording(ctx context.Context, in *migrate.Input, recorde
 	}
 	// A push ignores the recorded facts, because the operator may have resumed since. ResolveHelm then gives the warning
 	// that the preflight would have given.
-	_, err := m.ResolveHelm(ctx, m.request.Helm, recorded, nil)
+	_, err := m.ResolveHelm(ctx, m.request.Helm, recorded, nil, m.deployedArgoCD)
 	return err
 }
 

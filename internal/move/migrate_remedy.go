@@ -1,6 +1,7 @@
 package move
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -88,7 +89,7 @@ func (m *migration) chooseRemedy(ctx context.Context, plan *migrate.Plan) (*reme
 }
 
 func (m *migration) hasFixedArgoCD() bool {
-	return argoversion.IsKnownToHave(m.input.ArgoCD, argoversion.SyncLeavesStatus)
+	return argoversion.IsKnownToHave(cmp.Or(m.input.ArgoCD, m.input.DeployedArgoCD), argoversion.SyncLeavesStatus)
 }
 
 // whyNoRemedy says why a remedy that the user has asked for is not needed. It returns "" in any other case.

@@ -81,6 +81,7 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 			return result, err
 		}
 	}
+	chooseParser(ctx, r.repo, r.config, request.Helm)
 	in, err := r.reconcileInput(ctx, request)
 	if err != nil {
 		return result, err

@@ -47,6 +47,9 @@ type reviewer struct {
 	// recorded is nil unless the run's input is a recording.
 	recorded *recording.Cluster
 
+	// deployedArgoCD returns the version of Argo CD that HEAD deploys, or "". It is nil until a chart is needed.
+	deployedArgoCD func() string
+
 	store *chart.Store // It is nil until a chart is needed.
 	// These are set once a chart has been found.
 	known   facts.Cluster
@@ -172,7 +175,7 @@ func (r *reviewer) judge(ctx context.Context, c change, changes []gitrepo.Change
 		}
 		c = r.readChange(ctx, c.id, changes) // Helm 4 reads more of a file.
 	}
-	loaded, err := r.Chart(ctx, source)
+	loaded, err := r.newChart(ctx, c)
 	if err != nil {
 		return reviewed{}, missingChartError{source, err}
 	}

@@ -3,6 +3,7 @@ package move
 import (
 	"context"
 	"fmt"
+	"sync"
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check"
@@ -12,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/schema"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
@@ -71,9 +73,27 @@ func (r *reviewer) AppCharts(ctx context.Context, id app.ID, changes []gitrepo.C
 		return nil, nil
 	}
 	before, _ = r.oldChart(ctx, c) // Review reports the errors.
-	after, _ = r.Chart(ctx, source)
+	after, _ = r.newChart(ctx, c)
 	return before, after
 }
+
+// newChart returns the chart that the app uses after the change. If the change is an upgrade of the platform that brings another
+// Helm, the chart is set up for that Helm.
+func (r *reviewer) newChart(ctx context.Context, c change) (*chart.Chart, error) {
+	loaded, err := r.Chart(ctx, live.ChartSource(c.after.source))
+	if err != nil || argocd.SameRevision(c.before.source.TargetRevision, c.after.source.TargetRevision) {
+		return loaded, err
+	}
+	running := r.known.ArgoVersion()
+	if r.helm != helmversion.Of(running) { // The user has chosen another one.
+		return loaded, nil
+	}
+	upgraded := inventory.ArgoCDWith(c.after.application, nil, ChartFiles(ctx, r.cachedCharts))
+	return loaded.For(helmversion.Of(running.After(r.deployedArgoCD(), upgraded)))
+}
+
+// cachedCharts returns the run's store in a form that never uses the network.
+func (r *reviewer) cachedCharts() (*chart.Store, error) { return r.store.CacheOnly(), nil }
 
 // oldChart returns the chart that the app used before the change. It is nil for a new app, and after an error.
 func (r *reviewer) oldChart(ctx context.Context, c change) (old *chart.Chart, err error) {
@@ -144,9 +164,11 @@ func (r *reviewer) readFacts(ctx context.Context) (err error) {
 			r.Warn("apps are checked without the recording: %v", err)
 		}
 	}
+	r.deployedArgoCD = sync.OnceValue(func() string { return argoCDInHead(ctx, r.repo, r.cachedCharts) })
 	isInputFromFiles := r.recorded != nil || r.Snapshot != nil || r.Helmfile != nil
 	if isInputFromFiles { // Skip the cluster: the current context may point to a different one.
 		r.known = r.known.Or(recorded.Known())
+		r.known.ArgoCD = KnownOr(r.known.ArgoCD, r.deployedArgoCD)
 		r.helm = HelmOf(r.helm, r.known.ArgoCD)
 		return nil
 	}
@@ -155,7 +177,8 @@ func (r *reviewer) readFacts(ctx context.Context) (err error) {
 		return err
 	}
 	r.known = r.ClusterFacts(ctx, r.flags).Or(recorded.Known())
-	r.helm, err = r.ResolveHelm(ctx, r.helm, nil, client)
+	r.known.ArgoCD = KnownOr(r.known.ArgoCD, r.deployedArgoCD)
+	r.helm, err = r.ResolveHelm(ctx, r.helm, nil, client, r.deployedArgoCD)
 	return err
 }
 

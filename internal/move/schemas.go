@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/catalog"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -79,7 +80,8 @@ func (p *publication) read(ctx context.Context) error {
 		return err
 	}
 	charts := &ChartCache{}
-	charts.Helm, err = p.ResolveHelm(ctx, p.request.Helm, snapshot.Recording, p.client)
+	deployed := func() string { return inventory.ArgoCDOf(snapshot.Applications, ChartFiles(ctx, p.Charts)) }
+	charts.Helm, err = p.ResolveHelm(ctx, p.request.Helm, snapshot.Recording, p.client, deployed)
 	if err != nil {
 		return err
 	}

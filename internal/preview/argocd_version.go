@@ -1,28 +1,80 @@
 package preview
 
 import (
+	"context"
 	"fmt"
+	"io/fs"
+	"path"
 	"slices"
+	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 )
 
-// deployedArgoCD returns the version of the Argo CD that the known apps of the base deploy. It returns "" if the version is known
-// already, if they deploy none, and if they deploy several minor versions. App Platform's own chart is in no values repo.
-func (r Request) deployedArgoCD(base *graph.Forest) string {
-	if r.argoCD.IsKnown() || r.IsPlatform {
-		return ""
+// withDeployedArgoCD returns the request with the versions of Argo CD that git deploys on the two sides, and reports whether the apps
+// have to be loaded again for them.
+func (r Request) withDeployedArgoCD(ctx context.Context, apps *graph.Graph, base, work *graph.Forest) (_ Request, differs bool) {
+	if r.laterArgoCD.IsKnown() {
+		return r, false
+	}
+	before, after := knownInputs(base), knownInputs(work)
+	if !r.argoCD.IsKnown() {
+		r = r.WithArgoCD(r.deployedArgoCD(ctx, apps.Base, before))
+		differs = r.argoCD.IsKnown()
+	}
+	// Finding the version loads Argo CD's chart, so the sources that the change leaves alone are not asked.
+	if !r.argoCD.IsKnown() || (!r.IsPlatform && !deploysOtherArgoCD(before, after)) {
+		return r, differs
+	}
+	later := r.argoCD.After(r.deployedArgoCD(ctx, apps.Base, before), r.deployedArgoCD(ctx, apps.Work, after))
+	if later.String() == r.argoCD.String() {
+		return r, differs
+	}
+	r.laterArgoCD = later
+	return r, true
+}
+
+// knownInputs returns the sources of the apps that git shows, or that -f names.
+func knownInputs(forest *graph.Forest) (inputs []*graph.Input) {
+	for _, n := range graph.WithOwned(slices.Concat(forest.Roots, forest.Given)...) {
+		if !n.Guessed {
+			inputs = append(inputs, n.Inputs...)
+		}
+	}
+	return inputs
+}
+
+// deploysOtherArgoCD reports whether a new or changed source installs Argo CD.
+func deploysOtherArgoCD(before, after []*graph.Input) bool {
+	isOld := map[string]bool{}
+	for _, in := range before {
+		isOld[in.Key] = true
+	}
+	return slices.ContainsFunc(after, func(in *graph.Input) bool { return !isOld[in.Key] && in.DeployedArgoCD() != "" })
+}
+
+// deployedArgoCD returns the version of the Argo CD that a side deploys, given its knownInputs. It returns "" if they deploy none, or
+// several minor versions.
+func (r Request) deployedArgoCD(ctx context.Context, side *graph.Side, inputs []*graph.Input) string {
+	if r.IsPlatform {
+		repo := inventory.Repo{Files: side.Tree.Paths(), Read: side.Tree.ReadFile}
+		if version := repo.DeployedArgoCD(chartFiles(ctx, side)); version != "" {
+			return version
+		}
 	}
 	var versions []string
-	for _, n := range graph.WithOwned(slices.Concat(base.Roots, base.Given)...) {
-		for _, in := range n.Inputs {
-			if version := in.DeployedArgoCD(); version != "" && !n.Guessed {
-				versions = append(versions, version)
-			}
+	for _, in := range inputs {
+		if version := in.DeployedArgoCD(); version != "" {
+			versions = append(versions, version)
 		}
 	}
 	if len(versions) == 0 {
@@ -33,6 +85,50 @@ func (r Request) deployedArgoCD(base *graph.Forest) string {
 		return ""
 	}
 	return first
+}
+
+// chartFiles reads from the repos that the apps of a side have fetched.
+func chartFiles(ctx context.Context, side *graph.Side) inventory.ChartFile {
+	return func(from chart.Source) []byte {
+		checkout, err := side.ReaderOf(source.CacheOnly).Source(ctx, from)
+		if err != nil {
+			return nil
+		}
+		text, _ := fs.ReadFile(checkout.Files, path.Join(checkout.Dir, render.ChartFile)) // Without it, the version is not known.
+		return text
+	}
+}
+
+// afterUpgrade returns the request for the Argo CD that the change deploys. A Helm that the user has chosen against the
+// present Argo CD stays.
+func (r Request) afterUpgrade() Request {
+	if r.Helm == helmversion.Of(r.argoCD) {
+		r.Helm = helmversion.Of(r.laterArgoCD)
+	}
+	r.argoCD = r.laterArgoCD
+	return r
+}
+
+// versionNotes says if the change brings another Helm or Kustomize, and if a version is newer than we know.
+func (r Request) versionNotes() []string {
+	notes := r.Cluster.NewerVersions()
+	if !r.laterArgoCD.IsKnown() {
+		return notes
+	}
+	later := r.afterUpgrade()
+	var tools []string
+	if later.Helm != r.Helm {
+		tools = append(tools, "Helm "+string(later.Helm))
+	}
+	if later.argoCD.Kustomize() != r.argoCD.Kustomize() {
+		tools = append(tools, "Kustomize "+later.argoCD.Kustomize())
+	}
+	if tools != nil {
+		notes = append(notes, fmt.Sprintf("The change takes Argo CD from %s to %s. All apps are compared as %s will render them.",
+			r.argoCD, later.argoCD, strings.Join(tools, " and ")))
+	}
+	later.Cluster.ArgoCD = later.argoCD.String()
+	return group.Once(slices.Concat(notes, later.Cluster.NewerVersions()))
 }
 
 // WithArgoCD returns the request for a version of Argo CD, with its Helm unless that is set. An empty version changes nothing.

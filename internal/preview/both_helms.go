@@ -57,8 +57,8 @@ func keepWorseHelm(ctx context.Context, judge syncrisk.Judge, comparisons []*ren
 			chosen[trial.index] = trial.other
 			continue
 		}
-		if harm < usualHarm && trial.other == helmversion.V4 {
-			chosen[trial.index] = helmversion.V3
+		if harm < usualHarm && trial.other == helmversion.V3 {
+			chosen[trial.index] = helmversion.V4
 		}
 		for _, undo := range slices.Backward(trial.undo) {
 			undo()
@@ -79,11 +79,10 @@ func otherHelm(c *rendered.Comparison) helmversion.Major {
 	touchesNull := hasBothSides && before.Nulls != after.Nulls
 	differs := before.HasOtherValue || after.HasOtherValue || touchesNull
 	switch {
-	case !differs, before.IsHelm4, after.NeedsHelm4:
-		return helmversion.Auto
-	case !after.IsHelm4:
+	case before.IsHelm3, before.NeedsHelm4, after.NeedsHelm4:
+	case after.IsHelm3 && hasBothSides && c.Before.Failed == nil: // The change breaks the app under Helm 4.
 		return helmversion.V4
-	case hasBothSides && c.Before.Failed == nil: // The change breaks the app under Helm 3.
+	case differs && !after.IsHelm3:
 		return helmversion.V3
 	}
 	return helmversion.Auto
@@ -94,7 +93,7 @@ func gapOf(n *graph.Node) (all render.HelmGap) {
 	for _, in := range n.AllInputs() {
 		gap := in.HelmGap()
 		all.HasOtherValue = all.HasOtherValue || gap.HasOtherValue
-		all.IsHelm4 = all.IsHelm4 || gap.IsHelm4
+		all.IsHelm3 = all.IsHelm3 || gap.IsHelm3
 		all.NeedsHelm4 = all.NeedsHelm4 || gap.NeedsHelm4
 		all.Nulls += gap.Nulls
 	}
@@ -104,7 +103,8 @@ func gapOf(n *graph.Node) (all render.HelmGap) {
 // harmOf ranks the effect of a change, from 0 for none. A failed render comes right after a loss of data.
 func harmOf(c *rendered.Comparison, synced syncrisk.Assessment) (harm int) {
 	kinds := syncrisk.RiskKinds()
-	if c.After.Failed != nil && !graph.IsSkipped(c.After.Failed) && c.Before.Failed == nil {
+	renderedBefore := c.Pair.Before != nil && c.Before.Failed == nil
+	if renderedBefore && c.After.Failed != nil && !graph.IsSkipped(c.After.Failed) {
 		return 2*len(kinds) - 1
 	}
 	for _, o := range synced.Objects {

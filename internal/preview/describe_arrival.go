@@ -81,12 +81,15 @@ func comesBack(r *rendered.Release, key values.Path) bool {
 	return !values.IsEmpty(values.At(effective, key))
 }
 
+// staysUnderHelm4 reports whether a null removes the value of a key only with Helm 3.
 func staysUnderHelm4(r *rendered.Release, key values.Path) bool {
-	other, err := r.Chart.For(helmversion.V4)
-	if err != nil {
-		return false
+	isRemoved := func(major helmversion.Major) bool {
+		loaded, err := r.Chart.For(major)
+		if err != nil {
+			return true
+		}
+		effective, _ := loaded.Effective(r.Values) // After an error, no key has a value.
+		return values.IsEmpty(values.At(effective, key))
 	}
-	assumed, _ := r.Chart.Effective(r.Values) // After an error, no key has a value.
-	underHelm4, _ := other.Effective(r.Values)
-	return values.IsEmpty(values.At(assumed, key)) && !values.IsEmpty(values.At(underHelm4, key))
+	return isRemoved(helmversion.V3) && !isRemoved(helmversion.V4)
 }

@@ -27,7 +27,7 @@ func runHarmCases(t *testing.T, common files, cases map[string]harmCase) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			repo := previewtest.Open(t, source.Options{}, previewtest.Join(common, tc.base), tc.change)
-			report, err := Run(t.Context(), repo, Request{Detector: secret.New(), Server: &apicheck.Server{}, Helm: helmversion.V3, IsHelmAssumed: true})
+			report, err := Run(t.Context(), repo, Request{Detector: secret.New(), Server: &apicheck.Server{}, Helm: helmversion.V4, IsHelmAssumed: true})
 			fixture.Check(t, err)
 			got := result.FailOn{result.Harm, string(result.NotCompared)}.Found(report)
 			for _, a := range report.Apps {
@@ -181,6 +181,9 @@ func TestVersionOfHelm(t *testing.T) {
 		"Helm 3 is worse":         {change: lostWith3, want: "data-loss not-compared"},
 		"git deploys Argo CD 3.4": {base: deploying("v3.4.3"), change: lostWith4},
 		"git deploys Argo CD 3.5": {base: deploying("v3.5.13"), change: lostWith3},
+		"an upgrade to Helm 4":    {base: previewtest.Join(deploying("v3.4.3"), lostWith4), change: deploying("v3.5.13"), want: "data-loss"},
+		"a downgrade to Helm 3":   {base: previewtest.Join(deploying("v3.5.13"), lostWith3), change: deploying("v3.4.3"), want: "data-loss"},
+		"an upgrade within 3.4":   {base: previewtest.Join(deploying("v3.4.3"), lostWith4), change: deploying("v3.4.4")},
 	})
 }
 

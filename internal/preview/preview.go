@@ -50,7 +50,7 @@ type Request struct {
 	Progress concurrent.Progress
 	// IsHelmAssumed is true if nothing says which Helm the Argo CD runs.
 	IsHelmAssumed bool
-	// IsPlatform is true in a values repo. App Platform ships Helm 3, so an assumed Helm is not replaced by Helm 4 there.
+	// IsPlatform is true in a values repo. The charts of its apps tell the version of Argo CD.
 	IsPlatform bool
 	// Manifests asks for the text of added objects. The search for secrets then has more to cover, and takes longer.
 	Manifests bool
@@ -91,6 +91,8 @@ type Request struct {
 	// described is called with the request as it has run, the map, all pairs, their descriptions and their CRDs. It is nil in a preview of a change.
 	described func(Request, *assume.Map, []*graph.Pair, []*description, dryrun.Definitions)
 	argoCD    argoversion.Version // the version of one comparison
+	// laterArgoCD is the version that the change deploys. It is not known unless it differs from argoCD.
+	laterArgoCD argoversion.Version
 }
 
 // Run compares the two sides of a repo. What cannot be read or rendered is part of the report, not an error.
@@ -104,7 +106,7 @@ func Run(ctx context.Context, repo *source.Repo, request Request) (*result.Repor
 }
 
 func runWith(ctx context.Context, repo *source.Repo, request Request, workers *runner.Tools) (*result.Report, error) {
-	if err := repo.Configure(request.Helm, request.Cluster.BuildOptions); err != nil {
+	if err := repo.Configure(request.Cluster.BuildOptions); err != nil {
 		return nil, err
 	}
 
@@ -136,9 +138,12 @@ func runWith(ctx context.Context, repo *source.Repo, request Request, workers *r
 func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Changes, operated *platform, workers *runner.Tools, request Request) (*result.Report, error) {
 	// 3. Find the roots, and all that they own.
 	empty := graph.New(repo, changed, request.loader(repo, workers), request.optionsWith(operated))
+	if request.laterArgoCD.IsKnown() {
+		empty.Work.Loader = request.afterUpgrade().loader(repo, workers)
+	}
 	apps, base, work := request.findForests(ctx, empty, request.isComparedUnnamed)
-	if version := request.deployedArgoCD(base); version != "" {
-		return compareSides(ctx, repo, changed, operated, workers, request.WithArgoCD(version))
+	if corrected, differs := request.withDeployedArgoCD(ctx, apps, base, work); differs {
+		return compareSides(ctx, repo, changed, operated, workers, corrected)
 	}
 
 	// 4. Pair the two trees, and add the other apps of the map that read the changed files.
@@ -163,7 +168,7 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	// 7. Work out what each sync refuses, deletes and risks.
 	judge := request.judge(repo.Work.Tree, rendered.NewDefinitions(apps, pairs, compared), comparisons)
 	var helms map[int]helmversion.Major
-	if apps.Loader.MayUseHelm4 {
+	if apps.Loader.IsHelmAssumed {
 		helms = keepWorseHelm(ctx, judge, comparisons)
 	}
 	effects := rendered.Predict(ctx, judge, comparisons, answers)
@@ -221,7 +226,7 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	if len(request.Apps) == 0 {
 		report.Apps = append(report.Apps, unread...)
 	}
-	report.Notes = branchNotes(apps, pairs)
+	report.Notes = slices.Concat(request.versionNotes(), branchNotes(apps, pairs))
 	operated.addTo(report, pairs)
 	excuseRootCharts(apps, report, pairs)
 	reportClusters(apps, report, pairs, comparisons)

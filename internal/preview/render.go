@@ -32,7 +32,7 @@ type Apps struct {
 
 // FindApps finds the apps of the work tree as Run does. The caller must call Close.
 func FindApps(ctx context.Context, repo *source.Repo, request Request) (*Apps, error) {
-	if err := repo.Configure(request.Helm, request.Cluster.BuildOptions); err != nil {
+	if err := repo.Configure(request.Cluster.BuildOptions); err != nil {
 		return nil, err
 	}
 	request.Parsed = cmp.Or(request.Parsed, &graph.ParsedFiles{})
@@ -53,8 +53,10 @@ func findApps(ctx context.Context, repo *source.Repo, request Request, workers *
 	request.argoCD = request.Cluster.ArgoVersion()
 	empty := graph.New(repo, changeset.New(repo), request.loader(repo, workers), request.options())
 	apps, base, work := request.findForests(ctx, empty, func(*graph.Pair) bool { return false })
-	if version := request.deployedArgoCD(base); version != "" {
-		return findApps(ctx, repo, request.WithArgoCD(version), workers)
+	if !request.argoCD.IsKnown() {
+		if version := request.deployedArgoCD(ctx, apps.Work, knownInputs(work)); version != "" {
+			return findApps(ctx, repo, request.WithArgoCD(version), workers)
+		}
 	}
 	found := &Apps{Workers: workers, ArgoCD: request.Cluster.ArgoCD, Map: assume.NewMap(ctx, apps, base, work), repo: repo, request: request}
 	found.Pairs = found.Map.Deployed()

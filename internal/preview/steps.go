@@ -25,7 +25,7 @@ import (
 
 func (r Request) loader(repo *source.Repo, workers *runner.Tools) *render.Loader {
 	return &render.Loader{
-		ArgoCD: r.argoCD, Helm: r.Helm, MayUseHelm4: r.IsHelmAssumed && !r.IsPlatform,
+		ArgoCD: r.argoCD, Helm: r.Helm, IsHelmAssumed: r.IsHelmAssumed,
 		KubeVersion: r.Cluster.RenderVersion(), APIVersions: r.Cluster.APIVersions, Namespace: r.Cluster.Namespace,
 		Kustomize: workers, Kustomizations: &r.Parsed.Kustomizations, Jsonnet: workers,
 		Assume: true, MayDeclare: r.MayDeclare, CacheDir: repo.CacheDir(),
@@ -58,6 +58,7 @@ func (r Request) findForests(ctx context.Context, empty *graph.Graph, isNeeded f
 	}
 	for {
 		apps = graph.New(empty.Repo, empty.Changes, empty.Loader, options)
+		apps.Work.Loader = empty.Work.Loader
 		base, work = apps.FindForests(ctx)
 		assume.Roots(ctx, apps, base, work)
 		if options.FetchScope == nil || !options.FetchScope.Widen(apps.PairOwners(ctx, base, work).Current(), isNeeded) {

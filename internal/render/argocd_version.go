@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // This file finds the version of Argo CD that a source installs. It renders nothing.
@@ -62,12 +63,28 @@ func (c *helmChoice) argoTag() string {
 	if err != nil {
 		return ""
 	}
-	tag := release.Chart.AppVersionOf(argoChart)
-	if tag == "" {
+	appVersion := release.Chart.AppVersionOf(argoChart)
+	if appVersion == "" {
 		return ""
 	}
 	effective, _, _ := release.Chart.Judged(release.Values) // Rendering the source reports the error.
-	for _, own := range []any{effective, effective[argoChart]} {
+	return repoServerTag(appVersion, effective)
+}
+
+// ArgoCDOfChart returns the version that the chart argo-cd installs, given its Chart.yaml and the user's values. It returns "" for any
+// other chart, and for a tag that is no version.
+func ArgoCDOfChart(chartFile []byte, user map[string]any) string {
+	metadata, err := values.DecodeObject(ChartFile, chartFile)
+	if err != nil || metadata["name"] != argoChart {
+		return ""
+	}
+	return lastMatch(releaseTag, []byte(repoServerTag(kubefields.NestedString(metadata, "appVersion"), user)))
+}
+
+// repoServerTag returns the tag that the values of the chart argo-cd, or of a parent of it, set. Without one, that is the appVersion.
+func repoServerTag(appVersion string, tree map[string]any) string {
+	tag := appVersion
+	for _, own := range []any{tree, tree[argoChart]} {
 		tag = cmp.Or(kubefields.NestedString(own, "repoServer", "image", "tag"), kubefields.NestedString(own, "global", "image", "tag"), tag)
 	}
 	return tag

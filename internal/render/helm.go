@@ -112,7 +112,7 @@ func (s *loading) loadHelm(ctx context.Context) {
 	if !s.IsToolUnknown {
 		s.fail(s.checkHelmOptions())
 	}
-	if s.asksForHelm4() && s.loader.MayUseHelm4 {
+	if s.asksForHelm4() && s.loader.IsHelmAssumed {
 		s.warnOfHelm4("helm.version asks for Helm 4")
 	}
 	s.Charts = append(s.Charts, s.chartInput())
@@ -147,17 +147,9 @@ func (s *loading) searchHelmWords(options *helmOptions) words {
 
 func (s *loading) releaseName() string { return cmp.Or(s.options.Helm.ReleaseName, s.app.Name()) }
 
-// takesHelm4 reports whether Argo CD has Helm 4, or may have it.
-func (l *Loader) takesHelm4() bool {
-	if l.ArgoCD.IsKnown() {
-		return l.ArgoCD.Has(argoversion.HelmVersion4)
-	}
-	return l.MayUseHelm4 || l.Helm.Is4()
-}
-
 func (s *loading) checkHelmOptions() error {
 	switch name, version := s.releaseName(), s.options.Helm.Version; {
-	case version == "v4" && !s.loader.takesHelm4():
+	case version == "v4" && !s.loader.ArgoCD.Has(argoversion.HelmVersion4):
 		return fmt.Errorf("%s.helm.version must be v3 in Argo CD %s; remove it, or name a newer Argo CD with --argocd-version", s.At, s.loader.ArgoCD)
 	case !slices.Contains([]string{"", "v3", "v4"}, version):
 		return fmt.Errorf("%s.helm.version must be v3, or v4 since Argo CD 3.5; remove it", s.At)

@@ -16,36 +16,34 @@ type HelmGap struct {
 	HasOtherValue bool
 	// Nulls is empty unless the defaults have nulls, which Helm 4 drops. It is equal for the same charts with the same values at those keys.
 	Nulls string
-	// IsHelm4 is true if a chart has got Helm 4, and NeedsHelm4 if it would also need that with other values.
-	IsHelm4, NeedsHelm4 bool
+	// IsHelm3 is true if a chart has got Helm 3, because Helm 4 fails. NeedsHelm4 is true if a chart needs that with any values.
+	IsHelm3, NeedsHelm4 bool
 }
 
-// HelmGap merges the values with Helm 4 only if a null or the text of a file gives cause. Call it after Render.
+// HelmGap merges the values with Helm 3 only if a null or the text of a file gives cause. Call it after Render.
 func (s *Source) HelmGap() (gap HelmGap) {
 	for _, c := range s.choices {
-		helm3, err := c.withDefault()
+		helm4, err := c.withDefault()
+		gap.IsHelm3 = gap.IsHelm3 || c.helm3.Load() != nil
 		if err != nil || s.Err != nil {
 			continue
 		}
-		if c.helm4.Load() != nil {
-			gap.IsHelm4 = true
-			gap.NeedsHelm4 = gap.NeedsHelm4 || c.source.asksForHelm4() || c.source.loader.mentionsHelm4(c.files, helm3.Chart)
-		}
-		nulls, reachesSubchart := helm3.Chart.DefaultNulls()
+		gap.NeedsHelm4 = gap.NeedsHelm4 || c.needsHelm4
+		nulls, reachesSubchart := helm4.Chart.DefaultNulls()
 		for _, key := range nulls {
-			value, isSet := values.Lookup(helm3.Values, key)
+			value, isSet := values.Lookup(helm4.Values, key)
 			gap.Nulls += fmt.Sprintln(c.files.Key, isSet, phrase.JSON(value))
 		}
-		if reachesSubchart || c.hasAmbiguousText(helm3) {
-			gap.HasOtherValue = gap.HasOtherValue || c.hasOtherValue(helm3)
+		if reachesSubchart || c.hasAmbiguousText(helm4) {
+			gap.HasOtherValue = gap.HasOtherValue || c.hasOtherValue(helm4)
 		}
 	}
 	return gap
 }
 
-// hasAmbiguousText reports whether Helm 4 may parse a file of values in another way.
-func (c *helmChoice) hasAmbiguousText(helm3 *Release) bool {
-	texts := [][]byte{helm3.Defaults.Text}
+// hasAmbiguousText reports whether Helm 3 may parse a file of values in another way.
+func (c *helmChoice) hasAmbiguousText(helm4 *Release) bool {
+	texts := [][]byte{helm4.Defaults.Text}
 	if options := c.source.options.Helm; options != nil {
 		texts = append(texts, []byte(options.Values))
 	}
@@ -57,17 +55,17 @@ func (c *helmChoice) hasAmbiguousText(helm3 *Release) bool {
 	return slices.ContainsFunc(texts, helmversion.MayParseOtherwise)
 }
 
-// hasOtherValue merges the values with both versions. It also reports true if only Helm 4 fails.
-func (c *helmChoice) hasOtherValue(helm3 *Release) bool {
-	with3, _, err := helm3.Chart.Judged(helm3.Values)
+// hasOtherValue merges the values with both versions. It also reports true if only Helm 3 fails.
+func (c *helmChoice) hasOtherValue(helm4 *Release) bool {
+	with4, _, err := helm4.Chart.Judged(helm4.Values)
 	if err != nil {
 		return false
 	}
-	helm4, err := c.load(helmversion.V4)
+	helm3, err := c.load(helmversion.V3)
 	if err != nil {
 		return true
 	}
-	with4, _, err := helm4.Chart.Judged(helm4.Values)
+	with3, _, err := helm3.Chart.Judged(helm3.Values)
 	isSet := func(key values.Path) bool { return values.At(with3, key) != nil || values.At(with4, key) != nil }
 	const limit = 100_000
 	return err != nil || slices.ContainsFunc(values.Differences(with3, with4, limit), isSet)

@@ -8,7 +8,6 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
@@ -16,7 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 )
 
-// helmChoice gives a chart the Helm of the loader, or Helm 4 if Loader.MayUseHelm4 is set and only that renders it. It is safe
+// helmChoice gives a chart the Helm of the loader. If that is only assumed, a chart that Helm 3 alone renders gets Helm 3. It is safe
 // for concurrent use.
 type helmChoice struct {
 	source *loading
@@ -25,9 +24,11 @@ type helmChoice struct {
 	load func(helmversion.Major) (*Release, error)
 	// withDefault loads the chart for the Helm of the loader, once.
 	withDefault func() (*Release, error)
+	// needsHelm4 is true if the source asks for Helm 4, or a template calls one of its functions. withDefault sets it.
+	needsHelm4 bool
 
 	trial sync.Once
-	helm4 atomic.Pointer[Release] // nil unless the trial has chosen Helm 4
+	helm3 atomic.Pointer[Release] // nil unless the trial has chosen Helm 3
 	// forced is nil unless Source.UseHelm has chosen a version.
 	forced func() (*Release, error)
 }
@@ -45,69 +46,80 @@ func (c *helmChoice) release() (*Release, error) {
 		return c.forced()
 	}
 	release, err := c.withDefault()
-	if helm4 := c.helm4.Load(); helm4 != nil {
-		return helm4, nil
+	if helm3 := c.helm3.Load(); helm3 != nil {
+		return helm3, nil
 	}
 	return release, err
 }
 
-// loadDefault runs the trial only if there is a sign of Helm 4, since it costs a render.
+// loadDefault renders with Helm 3 only if there is a sign that the version matters.
 func (c *helmChoice) loadDefault() (*Release, error) {
 	release, err := c.load(c.source.loader.Helm)
-	if err != nil || !c.source.loader.MayUseHelm4 {
-		return release, err
+	switch {
+	case !c.source.loader.IsHelmAssumed:
+	case c.source.asksForHelm4():
+		c.needsHelm4 = true
+	case err != nil:
+		c.trial.Do(func() { c.tryHelm3(nil) })
+	case c.source.loader.mentionsHelm4(c.files, release.Chart):
+		_, errHelm3 := c.renderedByHelm3(release)
+		c.needsHelm4 = errors.Is(errHelm3, helmengine.ErrNeedsHelm4)
+		if c.needsHelm4 {
+			c.source.warnOfHelm4("chart " + release.Chart.Title() + " needs Helm 4")
+		}
 	}
-	if c.source.asksForHelm4() || c.source.loader.mentionsHelm4(c.files, release.Chart) {
-		c.trial.Do(func() { c.tryHelm4(release) })
-	}
-	return release, nil
+	return release, err
 }
 
-// render renders the chart. If Helm 3 fails, the trial gets its turn: a chart can also check the version of Helm, or need
-// its handling of nulls.
+// render renders the chart. If an assumed Helm 4 fails, Helm 3 gets its turn: a chart can check the version of Helm, or need its
+// handling of nulls.
 func (c *helmChoice) render(ctx context.Context, options Options) ([]chart.Document, error) {
 	release, err := c.release()
 	if err != nil {
 		return nil, err
 	}
 	documents, err := release.documents(ctx, options)
-	mayRetry := c.source.loader.MayUseHelm4 && !release.Chart.Helm().Is4() && c.forced == nil
-	if !mayRetry || !errors.Is(err, chart.ErrRender) {
+	isAssumed := c.source.loader.IsHelmAssumed && release.Chart.Helm().Is4() && c.forced == nil
+	if !isAssumed || c.needsHelm4 || !errors.Is(err, chart.ErrRender) {
 		return documents, err
 	}
-	c.trial.Do(func() { c.tryHelm4(release) })
-	if helm4 := c.helm4.Load(); helm4 != nil {
-		return helm4.documents(ctx, options)
+	c.trial.Do(func() { c.tryHelm3(release) })
+	if helm3 := c.helm3.Load(); helm3 != nil {
+		return helm3.documents(ctx, options)
 	}
 	return nil, err
 }
 
-// tryHelm4 chooses Helm 4 if the source asks for it, or if Helm 3 cannot render the release and Helm 4 gets further.
-func (c *helmChoice) tryHelm4(helm3 *Release) {
-	ctx := context.Background() // Other callers wait for the result, and a render has its own time limit.
-	var errHelm3 error
-	if !c.source.asksForHelm4() {
-		_, errHelm3 = helm3.documents(ctx, Options{})
-		if errHelm3 == nil || errors.Is(errHelm3, limit.ErrLimit) {
-			return
-		}
-	}
-	helm4, err := c.load(helmversion.V4)
+// tryHelm3 chooses Helm 3 if that renders the source. The release is nil if Helm 4 cannot load it.
+func (c *helmChoice) tryHelm3(helm4 *Release) {
+	helm3, err := c.renderedByHelm3(helm4)
 	if err != nil {
 		return
 	}
-	helm4.APIVersions = helm3.APIVersions
-	helm4.AssumesAPIs = helm3.AssumesAPIs
-	// After an unknown function, the error of Helm 4 is the one that helps.
-	if errHelm3 != nil && !errors.Is(errHelm3, helmengine.ErrNeedsHelm4) {
-		if _, err := helm4.documents(ctx, Options{}); err != nil {
+	if helm4 != nil {
+		if _, err := helm4.documents(context.Background(), Options{}); err == nil { // Only the options of one render have failed it.
 			return
 		}
 	}
-	if errHelm3 != nil {
-		c.source.warnOfHelm4("chart " + helm4.Chart.Title() + " needs Helm 4")
+	c.source.warnings.add("chart " + helm3.Chart.Title() + " needs Helm 3; that fails in " + argoversion.HelmVersion4.Versions())
+	c.helm3.Store(helm3)
+}
+
+// renderedByHelm3 loads the source for Helm 3, with the APIs of a release that can be nil. It fails if Helm 3 cannot render that.
+func (c *helmChoice) renderedByHelm3(helm4 *Release) (*Release, error) {
+	helm3, err := c.load(helmversion.V3)
+	if err != nil {
+		return nil, err
 	}
-	c.helm4.Store(helm4)
+	if helm4 != nil {
+		helm3.APIVersions = helm4.APIVersions
+		helm3.AssumesAPIs = helm4.AssumesAPIs
+	}
+	// Other callers wait for the result, and a render has its own time limit.
+	if _, err := helm3.documents(context.Background(), Options{}); err != nil {
+		return nil, err
+	}
+	return helm3, nil
 }
 
 func (s *loading) warnOfHelm4(cause string) {
@@ -161,7 +173,8 @@ func (s *loading) checkExternalSchemas(release *Release) error {
 // checkDurations returns an error if a template needs a function that the Helm 4 of this Argo CD does not have yet.
 func (s *loading) checkDurations(files Chart, release *Release) error {
 	version := s.loader.ArgoCD
-	if !release.Chart.Helm().Is4() || version.Has(argoversion.DurationFunctions) {
+	hasDurations := version.IsKnown() && version.Has(argoversion.DurationFunctions)
+	if !release.Chart.Helm().Is4() || hasDurations {
 		return nil
 	}
 	isHelm3Replaced := version.IsKnown() && !version.Has(argoversion.HelmVersion4) // --helm=4 then stands for an upgrade.

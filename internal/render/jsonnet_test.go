@@ -13,6 +13,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 )
 
 // object returns Jsonnet for a ConfigMap whose data.v is an expression.
@@ -60,7 +62,7 @@ func TestJsonnet(t *testing.T) {
 		"one file in three ways":  {"", object("(import 'n') + (importstr 'n') + (importbin 'n')[0]"), files{"web/n": "1"}, "j=1149."},
 		"an unused import":        {"", "local a = import 'gone', b = import '/b', c = import 'c';" + object("'x'"), files{"web/c": "{"}, "j=x."},
 		"a missing import":        {"", "\n import 'gone'", nil, "fails: web/j.jsonnet:2:2: the import of gone finds no file"},
-		"a newer function":        {"", "if std.isNull(1) then [] else []", nil, "unsupported: its result can depend on go-jsonnet 0.22"},
+		"a newer function":        {"", "if std.isNull(1) then [] else []", nil, "."},
 		"an escape in its path":   {"", object(`importstr '\u0076'`), everywhere, "unsupported: web/j.jsonnet:1:72: the path of an import has an escape"},
 		"files that import again": {"", object("(import 'a').v"), files{"web/a": "{v: (import 'b').v, w: 'w'}", "web/b": "{v: (import 'a').w}"}, "j=w."},
 	} {
@@ -151,5 +153,22 @@ func TestJsonnetDeclares(t *testing.T) {
 		if err != nil || source.Declares != want || source.ReadsAnything {
 			t.Errorf("%s: got %v, %v", code, source.Declares, err)
 		}
+	}
+}
+
+func TestJsonnetOfAnOlderArgoCD(t *testing.T) {
+	const differs = "unsupported: its result can depend on go-jsonnet 0.22"
+	const stream = "if std.parseYaml(importstr 'v') == 1 then [] else []"
+	for name, c := range map[string]struct{ code, yaml, want string }{
+		"a new function":    {"if std.isNull(1) then [] else []", "", differs},
+		"a mended function": {"std.removeAt([1], 0)", "", differs},
+		"a plain stream":    {stream, "---\na: 1\n---\nb: 2\n", "."},
+		"an empty document": {stream, "a: 1\n---\n", differs},
+	} {
+		t.Run(name, func(t *testing.T) {
+			a := withJsonnet("", c.code, files{"web/v": c.yaml})
+			a.argoCD = argoversion.MustParse("3.4.3")
+			check(t, a, c.want)
+		})
 	}
 }

@@ -119,6 +119,9 @@ func (s *loading) loadKustomize(ctx context.Context) {
 	if s.loader.Kustomize == nil {
 		w.skip(Unsupported("Kustomize is not supported"))
 	}
+	if !s.loader.ArgoCD.IsKnown() && w.result.snapshot.DiffersInOlder() {
+		s.loader.ArgoCD.Matter()
+	}
 	w.result.builder = s.loader.Kustomize
 	s.fail(w.refused)
 	s.fail(w.skipped)

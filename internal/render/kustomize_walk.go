@@ -80,7 +80,7 @@ func newKustomizeWalk(s *loading) *kustomizeWalk {
 		snapshot:  kustomize.Snapshot{Kustomizations: map[string]*types.Kustomization{}, Files: map[string][]byte{}},
 		generated: map[string]func(context.Context, helmengine.Options) ([]byte, error){},
 	}
-	w.result.snapshot.IsOlder = !s.loader.ArgoCD.Has(argoversion.ClaimTemplateOption)
+	w.result.snapshot.IsOlder = !s.loader.ArgoCD.Peek().Has(argoversion.ClaimTemplateOption)
 	if s.PluginRuns == "" {
 		w.flags = s.repos.BuildOptions()
 	}

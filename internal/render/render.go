@@ -72,8 +72,8 @@ type Loader struct {
 	Helm        helmversion.Major
 	KubeVersion string
 	APIVersions []string
-	// MayUseHelm4 lets a chart be rendered with Helm 4 if Helm 3 cannot render it. Set it if Helm is only the default.
-	MayUseHelm4 bool
+	// IsHelmAssumed is true if Helm is 4 only by default. A chart that it cannot render is then rendered with Helm 3.
+	IsHelmAssumed bool
 	// Namespace is the namespace that Argo CD runs in. If it is empty, the loader decides by the files that it finds.
 	Namespace string
 	// Kustomize and Jsonnet may be nil, and a source that needs one is then not supported.

@@ -76,9 +76,9 @@ type app struct {
 	// worker is the executable that runs Kustomize and Jsonnet, or "" for this process.
 	worker string
 	argoCD argoversion.Version
-	// helm and mayUseHelm4 are those of the loader.
-	helm        helmversion.Major
-	mayUseHelm4 bool
+	// helm and isHelmAssumed are those of the loader.
+	helm          helmversion.Major
+	isHelmAssumed bool
 }
 
 func (a app) load(t *testing.T) (*render.Source, *repo, error) {
@@ -110,7 +110,7 @@ func (a app) load(t *testing.T) (*render.Source, *repo, error) {
 	workers := runner.New(a.worker)
 	t.Cleanup(workers.Close)
 	loader := &render.Loader{
-		ArgoCD: a.argoCD, Helm: a.helm, MayUseHelm4: a.mayUseHelm4, KubeVersion: "1.34.0", Namespace: a.argoNamespace, Kustomize: workers, Jsonnet: workers,
+		ArgoCD: a.argoCD, Helm: a.helm, IsHelmAssumed: a.isHelmAssumed, KubeVersion: "1.34.0", Namespace: a.argoNamespace, Kustomize: workers, Jsonnet: workers,
 		Prepare: func(c *chart.Chart, rendering chart.Rendering) (chart.Rendering, string, error) {
 			return helmtemplate.Input{Chart: c, Rendering: rendering}.Prepare()
 		},

@@ -32,11 +32,24 @@ func (s *Source) VersionWarnings() []string {
 	return slices.Clone(s.warnings.messages)
 }
 
-// mayHave reports whether Argo CD has a feature that the source needs, or could have it. In the second case, it warns. The
+// ToolsOf names the versions of Helm and Kustomize with which the loader renders a source, as far as the source uses them.
+func (l *Loader) ToolsOf(s *Source) string {
+	tools := ""
+	if len(s.choices) > 0 {
+		tools += "Helm " + l.Helm.Version()
+	}
+	if s.Tool == ToolKustomize {
+		tools += "Kustomize " + l.ArgoCD.Kustomize()
+	}
+	return tools
+}
+
+// mayHave reports whether Argo CD has a feature that the source needs, or could have it. It warns unless that is certain. The
 // clause says what works with the feature, and "only in Argo CD 3.6 or later" completes it.
 func (s *loading) mayHave(feature argoversion.Feature, clause string) bool {
 	version := s.loader.ArgoCD
-	if !version.Has(feature) && version.MayHave(feature) {
+	isCertain := version.Has(feature) && version.IsKnown()
+	if !isCertain && version.MayHave(feature) {
 		s.warnings.add(clause + " only in " + feature.Versions())
 	}
 	return version.MayHave(feature)

@@ -90,6 +90,7 @@ func chartPrinting(expression string, more files) app {
 
 func TestVersionsOfArgoCD(t *testing.T) {
 	const needsHelm4 = "[chart web needs Helm 4; that works only in Argo CD 3.5 or later]"
+	const needsHelm3 = "[chart web needs Helm 3; that fails in Argo CD 3.5 or later]"
 	const external = `values.schema.json refers to "https://schemas.example.test/v.json", which Helm refuses in Argo CD 3.6.5 or later`
 	const usedRef = `{"properties": {"v": {"$ref": "https://schemas.example.test/v.json"}}}`
 	with := func(a app, source string) app {
@@ -99,6 +100,8 @@ func TestVersionsOfArgoCD(t *testing.T) {
 	strict := chartPrinting("mustToYaml .Values.v", files{"web/two.yaml": "v: first\n---\nv: second\n"})
 	durations := chartPrinting(`durationSeconds "1m"`, nil)
 	guarded := chartPrinting(`if hasPrefix "v3" .Capabilities.HelmVersion.Version }}{{ fail "old" }}{{ end`, nil)
+	old := chartPrinting(`if hasPrefix "v4" .Capabilities.HelmVersion.Version }}{{ fail "new" }}{{ end`, nil)
+	onSeparator := chartPrinting(".Values.v", files{"web/one.yaml": "--- {v: first}\n"})
 	inKustomization := kustomized("", "{helmGlobals: {chartHome: ..}, helmCharts: [{name: web}]}", strict.files)
 	referring := chartPrinting(".Values.v", files{"web/values.schema.json": usedRef})
 	disabled := chartPrinting(".Values.v", files{
@@ -125,7 +128,10 @@ func TestVersionsOfArgoCD(t *testing.T) {
 		"that function with Helm 4":       {strict, "3.5", "a=default. []"},
 		"that function beside a mistake":  {chartPrinting(`required "v is missing" .Values.w | mustToYaml`, nil), "", `rejects the values: "v is missing"`},
 		"that function in helmCharts":     {inKustomization, "", "a=default. " + needsHelm4},
-		"a chart that checks for Helm 4":  {guarded, "", "a=. " + needsHelm4},
+		"a chart that checks for Helm 4":  {guarded, "", "a=. []"},
+		"a chart that checks for Helm 3":  {old, "", "a=. " + needsHelm3},
+		"that chart with Helm 4":          {old, "3.5", "run helm template for details []"},
+		"values that only Helm 3 parses":  {with(onSeparator, "helm: {valueFiles: [one.yaml]}"), "", "a=first. " + needsHelm3},
 		"a chart that neither renders":    {chartPrinting(`fail "never"`, nil), "", "run helm template for details []"},
 		"helm.version":                    {with(chartPrinting(".Capabilities.HelmVersion.Version | trunc 2", nil), "helm: {version: v4}"), "", "a=v4. [helm.version asks for Helm 4; that works only in Argo CD 3.5 or later]"},
 		"helm.version with Helm 3":        {with(chartPrinting("1", nil), "helm: {version: v4}"), "3.4.3", "helm.version must be v3"},
@@ -146,13 +152,13 @@ func TestVersionsOfArgoCD(t *testing.T) {
 		"an empty component in 3.5":       {component, "3.5.13", "has no kustomization.yaml []"},
 		"an empty component in 3.6":       {component, "3.6", "a=one. []"},
 		"a field of Kustomize 5.8.3":      {differences["the new field"].app("3.4"), "", "db=. [Kustomize knows the field includeVolumeClaimTemplates only in Argo CD 3.4.18, 3.5.12, 3.6 or later]"},
-		"a path that 5.8.3 refuses":       {differences["two entries in one"].app("3.4"), "", "a=one. [the path "},
+		"a path that 5.8.3 refuses":       {differences["two entries in one"].app("3.4"), "3.4", "a=one. [the path "},
 	} {
 		t.Run(name, func(t *testing.T) {
 			a := test.app
 			a.argoCD, _ = argoversion.Parse(test.argoCD) // The empty text is no version.
 			a.helm = helmversion.Of(a.argoCD)
-			a.mayUseHelm4 = test.argoCD == ""
+			a.isHelmAssumed = test.argoCD == ""
 			if got := outcome(t, a); !strings.Contains(got, test.want) {
 				t.Errorf("got %q, want %q in it", got, test.want)
 			}

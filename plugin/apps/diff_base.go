@@ -151,7 +151,7 @@ func (o *diffOptions) openPreview(ctx context.Context, open opener) (*openedPrev
 	if o.Has("base") {
 		o.ArgoCDSetting = o.argoCDInBase(repo)
 	}
-	known, err := o.ReadFacts(ctx, b.target.Facts(), o.filenames, o.recordingInBase(repo))
+	known, err := o.ReadFacts(ctx, b.target.Facts(), o.filenames, o.recordingInBase(repo), nil) // The preview finds the Argo CD of each side.
 	if err != nil {
 		repo.Close()
 		return nil, err

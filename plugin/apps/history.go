@@ -124,7 +124,7 @@ func (o *historyOptions) listRecent(ctx context.Context, tree *repotree.Tree, cl
 	if err != nil {
 		return err
 	}
-	repo.Helm = o.Helm
+	repo.Helm = o.OfflineHelm(ctx)
 	limit := 20
 	switch {
 	case o.Cmd.Flags().Changed("limit"):
@@ -171,5 +171,5 @@ func (o *historyOptions) request(ctx context.Context, tree *repotree.Tree, clone
 		return history.Request{}, fmt.Errorf("%q fits %d apps; name one of %s", name, len(ids), phrase.List(phrase.Strings(ids), report.Few))
 	}
 	application, _ := applist.Application(repo, ids[0]) // Ignore a broken file: that is when users need the history most.
-	return history.RequestFor(ids[0], application, o.Helm), nil
+	return history.RequestFor(ids[0], application, o.OfflineHelm(ctx)), nil
 }

@@ -112,9 +112,10 @@ func (o *undoOptions) find(ctx context.Context, tree *repotree.Tree, names []str
 	request := history.UndoRequest{Commit: o.commit, Log: gitRepo.FileLog()}
 	// The mark is the text that identifies an undo, such as "Undo 1a2b3c4d5e". A failed undo can then be finished.
 	request.HasFailed = func(mark string) bool { return appedit.HasFailed(gitRepo, mark) }
+	helm := o.OfflineHelm(ctx)
 	for _, id := range repo.Apps() {
 		application, _ := applist.Application(repo, id) // The edit reports a broken file.
-		request.Apps = append(request.Apps, history.RequestFor(id, application, o.Helm))
+		request.Apps = append(request.Apps, history.RequestFor(id, application, helm))
 	}
 	if len(names) > 0 {
 		names, err = o.appsFor(ctx, tree, names)

@@ -207,6 +207,7 @@ func (o *validateOptions) printResult(result *check.Result, rules []finding.Rule
 	}
 	assumed := view.AssumedApps(o.others, "get -o wide")
 	r.Outcome = phrase.Join(" ", view.Coverage(run.Summary, result.Objects.FailedRenders), leftOut, assumed, o.known.Age(o.Env.Now()))
+	r.Outcome = phrase.Join(" ", append([]string{r.Outcome}, o.known.NewerVersions()...)...)
 	data := cli.CustomData{Result: run, Print: func(w io.Writer) error { return cli.PrintValidation(w, o.Format, cli.Style{}, run, nil) }}
 	return o.Finish(r, data, r.Failed, cli.Outcome{})
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -41,6 +42,9 @@ type Command struct {
 	Retry finding.Advice
 	// ArgoRoot is the top of the work tree once a command has found that it runs outside a values repo, and otherwise "".
 	ArgoRoot string
+
+	// openCharts opens the store that the command's flags describe. It is nil for a command without --charts.
+	openCharts func() (*chart.Store, error)
 
 	StagedDir string                    // the folder with a copy of the git index, if --staged is set
 	checkouts map[string]*chartCheckout // by folder

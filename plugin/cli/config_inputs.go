@@ -92,7 +92,7 @@ func (c *Command) applyVersions(read func() (config.Config, error)) error {
 	}
 	hasOwnHelm := file.Helm != helmversion.Auto && !file.HelmFollowsArgoCD
 	switch {
-	case c.Helm != move.AutoHelm:
+	case c.Helm != helmversion.OfArgoCD:
 	case hasOwnHelm && !isHelmTyped:
 		c.Helm = file.Helm
 	case c.ArgoCDSetting != "" && !c.Has(ArgoVersionFlag):

@@ -15,6 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
@@ -31,13 +32,14 @@ type NamedRecording struct {
 	IsOptional bool
 }
 
-// ReadRepoFacts is like readFacts, with the recording that the work tree names.
+// ReadRepoFacts is like readFacts, with the recording that the work tree names, and the Argo CD that it deploys.
 func (c *Command) ReadRepoFacts(ctx context.Context, given facts.Cluster, filenames []string, tree *repotree.Tree) (facts.Cluster, error) {
 	file, err := tree.Config()
 	if err != nil {
 		return given, err
 	}
-	return c.ReadFacts(ctx, given, filenames, NamedRecording{Dir: file.Recording, Read: tree.Read})
+	deployed := func() string { return c.deployedArgoCD(ctx, tree) }
+	return c.ReadFacts(ctx, given, filenames, NamedRecording{Dir: file.Recording, Read: tree.Read}, deployed)
 }
 
 // WarnWithoutFacts reports an error of readRepoFacts for a command that only lists values, and goes on without the recording.
@@ -48,8 +50,9 @@ func (c *Command) WarnWithoutFacts(tree *repotree.Tree, err error) {
 }
 
 // ReadFacts completes the facts of flags or of the cluster by the inputs of -f: a recording, Applications and their sets, cluster
-// Secrets, CRDs and AppProjects. If they have no recording, it reads the named one. It resolves --helm=auto by the result.
-func (c *Command) ReadFacts(ctx context.Context, given facts.Cluster, filenames []string, named NamedRecording) (facts.Cluster, error) {
+// Secrets, CRDs and AppProjects. If they have no recording, it reads the named one. If nothing else names the version of Argo CD,
+// it calls deployed, which can be nil. It resolves --helm=auto by the result.
+func (c *Command) ReadFacts(ctx context.Context, given facts.Cluster, filenames []string, named NamedRecording, deployed func() string) (facts.Cluster, error) {
 	plain := slices.DeleteFunc(slices.Clone(filenames), recording.Is)
 	recordings := slices.DeleteFunc(slices.Clone(filenames), func(name string) bool { return slices.Contains(plain, name) })
 	if len(recordings) > 1 {
@@ -79,7 +82,8 @@ func (c *Command) ReadFacts(ctx context.Context, given facts.Cluster, filenames 
 		c.warnOfOtherArgoCD(known.ArgoVersion())
 		known.ArgoCD = c.ArgoCDSetting
 	}
-	if c.Helm == move.AutoHelm {
+	known.ArgoCD = move.KnownOr(known.ArgoCD, deployed)
+	if c.Helm == helmversion.OfArgoCD {
 		c.IsHelmAssumed = !known.ArgoVersion().IsKnown()
 	}
 	c.Helm = move.HelmOf(c.Helm, known.ArgoCD)

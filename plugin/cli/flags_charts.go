@@ -29,6 +29,7 @@ type ChartFlags struct {
 // Add adds the chart flags. The fetches argument tells whether the command fetches charts by default.
 func (c *ChartFlags) Add(f Flags, fetches bool) {
 	c.command = f.Command
+	c.command.openCharts = c.Store
 	f.Dir(&c.Dir, "charts", "folder with charts, such as apl-core")
 	f.Mark(FromInputs, "charts")
 	c.AddCache(f)

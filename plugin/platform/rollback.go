@@ -110,8 +110,8 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 	if err != nil {
 		return err
 	}
-	options := source.Options{Charts: o.charts.Dir, Cache: o.charts.CacheDir(), Fetch: !o.charts.Offline, Helm: o.Helm}
-	result, err := rollbackeffect.Preview(ctx, o.Deps(), in, plan, options)
+	options := source.Options{Charts: o.charts.Dir, Cache: o.charts.CacheDir(), Fetch: !o.charts.Offline}
+	result, err := rollbackeffect.Preview(ctx, o.Deps(), in, plan, options, o.Helm)
 	if err != nil {
 		return err
 	}

@@ -85,6 +85,7 @@ func (o *schemaDiffOptions) run(ctx context.Context, args []string) (err error) 
 		return errors.New("--chart-repo needs a chart written as NAME@VERSION")
 	}
 	o.Streams.Busy(ctx, "comparing the charts")
+	o.Helm = o.OfflineHelm(ctx)
 	in := drift.Input{KubeVersion: o.kubeVersion, Secrets: secret.New()}
 	folders, err := o.readCharts(ctx, &in, args[0], args[1])
 	if err != nil {

@@ -45,6 +45,7 @@ func (o *schemaEditorOptions) run(ctx context.Context, names []string) error {
 		return err
 	}
 	defer tree.Close()
+	o.Helm = o.OfflineHelm(ctx)
 	charts, err := o.charts.WithOffer()
 	if err != nil {
 		return err

@@ -147,10 +147,46 @@ func TestSpelledOutNamespaceIsNoEdit(t *testing.T) {
 
 func TestServerSideApplyImpliesDiff(t *testing.T) {
 	const spec = "syncPolicy: {syncOptions: [ServerSideApply=true]}"
-	for version, want := range map[string]bool{"": false, "3.5": false, "3.6": true} {
+	for version, want := range map[string]bool{"": true, "3.5": false, "3.6": true} {
 		assessed := assessFor(t, version, spec, validClaim, strings.Replace(validClaim, "disk", "other", 1))
 		if got := assessed.Edits[0].Answer.DiffFails; got != want {
 			t.Errorf("with the version %q, the comparison fails: %t, want %t", version, got, want)
+		}
+	}
+}
+
+// An Argo CD before 3.6 deletes this claim. If nobody has named a version, a failed diff must not hide that.
+func TestAssumedDiffHidesNoDeletion(t *testing.T) {
+	const spec = "syncPolicy: {syncOptions: [ServerSideApply=true]}"
+	before := strings.Replace(validClaim, note, "argocd.argoproj.io/sync-options: 'Force=true,Replace=true'", 1)
+	for version, isKnown := range map[string]bool{"": false, "3.6": true} {
+		answer := assessFor(t, version, spec, before, strings.Replace(before, "disk", "other", 1)).Edits[0].Answer
+		if answer.DiffFails != isKnown || (len(answer.Suspect) == 0) != isKnown {
+			t.Errorf("with the version %q, the comparison fails: %t; the doubts are %v", version, answer.DiffFails, answer.Suspect)
+		}
+	}
+}
+
+// Argo CD 3.4.3 fails each such sync with "--force cannot be used with --server-side".
+func TestForceWithServerSideApply(t *testing.T) {
+	const serverSide = "syncPolicy: {syncOptions: [ServerSideApply=true]}"
+	with := func(options string) string {
+		return strings.Replace(configMap, note, "argocd.argoproj.io/sync-options: '"+options+"'", 1)
+	}
+	for name, c := range map[string]struct {
+		version, spec, before, after string
+		refused                      bool
+	}{
+		"before 3.6":                {"3.5.13", serverSide, configMap, with("Force=true"), true},
+		"from 3.6 on":               {"3.6", serverSide, configMap, with("Force=true"), false},
+		"the object's own option":   {"3.4.3", "", configMap, with("Force=true,ServerSideApply=true"), true},
+		"client-side":               {"3.4.3", "", configMap, with("Force=true"), false},
+		"a replace is no apply":     {"3.4.3", serverSide, configMap, with("Force=true,Replace=true"), false},
+		"the object turns that off": {"3.4.3", serverSide, configMap, with("Force=true,ServerSideApply=false"), false},
+		"the live object still has": {"3.4.3", serverSide, with("Force=true"), configMap, true},
+	} {
+		if got := assessFor(t, c.version, c.spec, c.before, c.after).Edits[0].Answer.Refused(); got != c.refused {
+			t.Errorf("%s: refused is %t, want %t", name, got, c.refused)
 		}
 	}
 }

@@ -19,9 +19,12 @@ import (
 
 // optionsOf returns how Argo CD sends the objects of an Application, which may be nil.
 func (j Judge) optionsOf(app *argocd.Application) syncrules.Options {
-	impliesDiff := syncrules.OptionsOf(app).ServerSideApply && j.ArgoCD.Has(argoversion.ApplyImpliesServerSideDiff)
+	version := j.ArgoCD.Peek() // These options decide only about refusals, so ask says when they matter.
+	impliesDiff := syncrules.OptionsOf(app).ServerSideApply && version.Has(argoversion.ApplyImpliesServerSideDiff)
 	options := syncrules.OptionsWith(app, j.Cluster.ServerSideDiff || impliesDiff)
-	options.ServerSideRBAC = j.ArgoCD.Has(argoversion.ServerSideRBAC)
+	options.DiffIsAssumed = options.ServerSideDiff && !version.IsKnown() && !syncrules.OptionsWith(app, j.Cluster.ServerSideDiff).ServerSideDiff
+	options.ServerSideRBAC = version.Has(argoversion.ServerSideRBAC)
+	options.RefusesForce = !version.Has(argoversion.ServerSideIgnoresForce)
 	return options
 }
 
@@ -125,6 +128,13 @@ func (s *syncing) creationOf(o manifest.Object) dryrun.Change {
 	return change
 }
 
+// dependsOnVersion reports whether an Argo CD before 3.6 can answer differently. That one has no server-side diff by default, gives a
+// binding another role by creating it again, and fails a server-side apply for Force=true.
+func (s *syncing) dependsOnVersion(change dryrun.Change, answer dryrun.Answer) bool {
+	usesServerSide := s.options.ServerSideApply || change.Sync.ServerSide(change.Object)
+	return (usesServerSide && len(answer.Invalid) > 0) || change.Sync.ForcesServerSide(change.Object)
+}
+
 func (s *syncing) ask(ctx context.Context, e Edit) dryrun.Answer {
 	change := s.creationOf(e.Placed())
 	var earlier object
@@ -141,6 +151,9 @@ func (s *syncing) ask(ctx context.Context, e Edit) dryrun.Answer {
 		change.Kept = s.ignoringOf(e).rules
 	}
 	answer := dryrun.Ask(ctx, s.server(), change, earlier)
+	if s.dependsOnVersion(change, answer) {
+		s.ArgoCD.Matter()
+	}
 	if slices.ContainsFunc(slices.Concat(answer.Invalid, answer.Inherited), isAboutVersion) && s.After.asksForAPI(e.ID.Kind) {
 		return dryrun.Answer{Unchecked: "the cluster's APIs are not known"}
 	}

@@ -64,32 +64,6 @@ func (g ignoring) withAnnotationOf(e Edit) (_ ignoring, found bool) {
 	return g, true
 }
 
-// mayBeIgnored reports whether the version of Argo CD is not known, and annotations keep a change from arriving in a newer one.
-// They do so if they cover all that would start a sync, or if the sync respects them.
-func (s *syncing) mayBeIgnored(assessed Assessment) bool {
-	if s.ArgoCD.IsKnown() {
-		return false
-	}
-	coversField := false
-	compared := slices.Clone(assessed.Objects)
-	for _, e := range assessed.Edits {
-		annotated, found := s.ignored.withAnnotationOf(e)
-		if !found {
-			continue
-		}
-		left := annotated.compared(e).differences
-		if len(left) == len(s.ignored.compared(e).differences) {
-			continue
-		}
-		coversField = true
-		if len(left) == 0 {
-			compared = slices.DeleteFunc(compared, func(o Object) bool { return o.ID == e.ID })
-		}
-	}
-	compared = slices.DeleteFunc(compared, func(o Object) bool { return o.onlyIgnored })
-	return coversField && (s.ignored.respected || !startsSync(compared))
-}
-
 // compared returns an edit as Argo CD compares it, without the ignored fields. Hooks are applied whole.
 func (g ignoring) compared(e Edit) Edit {
 	isParsed := e.Before.Tree != nil && e.After.Tree != nil

@@ -32,7 +32,7 @@ func TestIgnoreAnnotation(t *testing.T) {
 	)
 	annotated := strings.Replace(configMap, note, annotation+"'jsonPointers: [/data/level]'", 1)
 	invalid := strings.Replace(configMap, note, annotation+"'[/data/level'", 1)
-	type result struct{ ignored, notSynced, noted bool }
+	type result struct{ ignored, notSynced bool }
 	for name, c := range map[string]struct {
 		version, spec, before, after string
 		want                         result
@@ -43,15 +43,12 @@ func TestIgnoreAnnotation(t *testing.T) {
 		"a removed one does not":           {"3.6", "", annotated, configMap, result{}},
 		"nor does an invalid one":          {"3.6", "", invalid, invalid, result{}},
 		"an older version does not see it": {"3.5", "", annotated, annotated, result{}},
-		"an unknown one may":               {"", "", annotated, annotated, result{noted: true}},
-		"another field starts the sync":    {"", "", configMap, annotated, result{}},
-		"which may keep the live value":    {"", respects, configMap, annotated, result{noted: true}},
+		"an unknown one is 3.6":            {"", "", annotated, annotated, result{ignored: true}},
 	} {
 		assessed := assessFor(t, c.version, c.spec, c.before, strings.Replace(c.after, "info", "debug", 1))
 		fields := assessed.Objects[0].Fields
 		level := fields[slices.IndexFunc(fields, func(f Field) bool { return f.Path.String() == "data.level" })]
-		noted := slices.ContainsFunc(assessed.Notes, func(n Note) bool { return n.Rule == RuleNoSync })
-		if got := (result{level.Ignored, level.NotSynced, noted}); got != c.want {
+		if got := (result{level.Ignored, level.NotSynced}); got != c.want {
 			t.Errorf("%s: got %+v, want %+v", name, got, c.want)
 		}
 	}

@@ -35,10 +35,6 @@ func (s *syncing) syncNotes(assessed Assessment) (notes []Note) {
 		message := "Argo CD skips the app, because the Secret of its cluster has the annotation " + argocd.SkipReconcile
 		add(RuleNoSync, message, finding.Prose("remove that annotation from the Secret "+s.SkippingSecret))
 	}
-	if s.mayBeIgnored(assessed) {
-		message := argoversion.IgnoreAnnotation.Versions() + " ignores a changed field, because its object has the annotation " + syncrules.IgnoreAnnotation
-		add(RuleNoSync, message, "take the field out of that annotation")
-	}
 	sync := SyncCommand(syncName(app))
 	switch {
 	case s.missesFiles():

@@ -25,6 +25,10 @@ type server struct {
 
 // DryRun implements dryrun.Server.
 func (s *server) DryRun(ctx context.Context, request dryrun.Request) dryrun.Result {
+	return s.cluster.withoutNewFields(request, s.withClusterAPIs(ctx, request))
+}
+
+func (s *server) withClusterAPIs(ctx context.Context, request dryrun.Request) dryrun.Result {
 	if s.cluster.Definitions == nil && s.cluster.Served == nil {
 		return s.Server.DryRun(ctx, request)
 	}

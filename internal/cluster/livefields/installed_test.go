@@ -22,7 +22,7 @@ import (
 )
 
 // helms holds the programs of Helm 3 and Helm 4, which make test-apiserver puts on the PATH.
-var helms = []string{"platform-helm", "helm"}
+var helms = []string{"older-helm", "helm"}
 
 // installer is an API server on which tests install releases.
 type installer struct {

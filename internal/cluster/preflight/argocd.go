@@ -1,6 +1,7 @@
 package preflight
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -31,7 +32,11 @@ func (c *checker) version() {
 // all six test runs stalled. No run stalled without RespectIgnoreDifferences, or when argocd-cm enabled comparing
 // status. Newer versions of Argo CD do not stall.
 func (c *checker) rootApp() {
-	if c.Cluster != nil && argoversion.IsKnownToHave(c.Cluster.ArgoCD.Version, argoversion.SyncLeavesStatus) {
+	version := c.DeployedArgoCD
+	if c.Cluster != nil {
+		version = cmp.Or(c.Cluster.ArgoCD.Version, version)
+	}
+	if argoversion.IsKnownToHave(version, argoversion.SyncLeavesStatus) {
 		return
 	}
 	root, live := argocd.Find(c.Applications, c.RootApp)

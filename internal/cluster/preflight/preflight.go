@@ -30,6 +30,8 @@ type Facts struct {
 type Input struct {
 	// Cluster is nil if no cluster was read.
 	Cluster *Facts
+	// DeployedArgoCD is the version that comes with the platform's charts, or "". It counts if the cluster shows none.
+	DeployedArgoCD string
 	// Applications lists all Applications that were read. Moving is the subset that the plan migrates.
 	Applications, Moving []*argocd.Application
 	// ValuesRepoURL and ValuesRevision identify the $values source of the migrated Applications.

@@ -108,6 +108,10 @@ func TestAwait(t *testing.T) {
 		return strings.Replace(read, "status: {sync", "status: {operationState: {message: no route, "+state+"}, sync", 1)
 	}
 	retrying := withSync("phase: Running, retryCount: 2, syncResult: {revisions: [pushed]}")
+	rolledBack := func(app string) string {
+		return strings.Replace(app, "status: {sync: {status: Synced",
+			"status: {autoSyncResumeCode: k7, conditions: [{type: AutoSyncPausedWarning}], sync: {status: OutOfSync", 1)
+	}
 	for name, test := range map[string]struct {
 		reason    string
 		states    [][]string
@@ -164,6 +168,10 @@ func TestAwait(t *testing.T) {
 			says: "web: its file is not applied yet by the root app root"},
 		"Manual": {reason: "nobody will sync it", apps: []string{"web"}, states: [][]string{{read, web("pushed", "pushed", "pushed", "OutOfSync")}},
 			refreshed: "0:web", says: "web: is OutOfSync (auto-sync is off"},
+		"RolledBack": {reason: "Argo CD 3.7 syncs no commit after a rollback", apps: []string{"web"}, states: [][]string{{read, rolledBack(isSynced)}},
+			refreshed: "0:web", says: "sync it, or push a commit with the trailer Argocd-Resume: k7", stuck: true},
+		"RootRolledBack": {reason: "the root app then applies no file", apps: []string{"web"}, states: [][]string{{rolledBack(read)}},
+			says: "by the root app root, which is OutOfSync (Argo CD holds its auto-sync after a rollback", stuck: true},
 		"Broken": {reason: "Argo CD's message is passed on without secrets", apps: []string{"web"}, states: [][]string{{read, broken}},
 			refreshed: "0:web 10:web", says: "web: has not read commit pushed (ComparisonError: cannot fetch"},
 	} {

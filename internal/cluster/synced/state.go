@@ -125,6 +125,8 @@ func syncState(a *argocd.Application) pending {
 	switch {
 	case a.Syncing():
 		return awaiting("is syncing").because(finding.Prose(causeOf(a)))
+	case a.RollbackHold() != "":
+		return lasting("is OutOfSync", a.RollbackHold())
 	case status == "OutOfSync" && !a.Automated():
 		return awaiting("is OutOfSync (auto-sync is off; sync it)")
 	case status == "OutOfSync" && causeOf(a) == "":

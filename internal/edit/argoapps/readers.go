@@ -144,7 +144,7 @@ func (x *Index) Others(object string) []*App {
 }
 
 func (a *App) mentions(word string) bool {
-	return a.Input != nil && a.Pair.After.Side.Graph.Loader.Mentions(a.Input.Source, word)
+	return a.Input != nil && a.Pair.After.Side.Loader.Mentions(a.Input.Source, word)
 }
 
 // Mentioning returns the other sources of all kinds that may deploy to the app's cluster, and whose files have a word.

@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/schema"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
@@ -37,7 +38,7 @@ type Result struct {
 
 // Preview compares the apps that a plan changes with their inline form. The options say where charts are found.
 // What cannot be compared is part of the result, so only the end of ctx is an error.
-func Preview(ctx context.Context, deps move.Deps, in rollback.Input, plan *rollback.Plan, options source.Options) (Result, error) {
+func Preview(ctx context.Context, deps move.Deps, in rollback.Input, plan *rollback.Plan, options source.Options, helm helmversion.Major) (Result, error) {
 	planned := Result{Plan: plan}
 	repo, isClone := in.Repo.(*gitrepo.Repo)
 	if !isClone || plan.Refused() {
@@ -63,7 +64,7 @@ func Preview(ctx context.Context, deps move.Deps, in rollback.Input, plan *rollb
 	}
 	if len(names) > 0 {
 		options.Dir = repo.Root()
-		effect, err := previewFiles(ctx, deps, options, names, before, after)
+		effect, err := previewFiles(ctx, deps, options, helm, names, before, after)
 		if err != nil {
 			effect = result.Unknown(result.App{Name: finding.Count(len(names), "app")}, result.CauseOther, err.Error())
 		}
@@ -137,12 +138,12 @@ func inlineForm(in rollback.Input, name string) *argocd.Application {
 }
 
 // previewFiles compares the named apps in two versions of the work tree, as the cluster's Argo CD renders them.
-func previewFiles(ctx context.Context, d move.Deps, options source.Options, names []string, before, after map[string][]byte) (*result.Report, error) {
+func previewFiles(ctx context.Context, d move.Deps, options source.Options, helm helmversion.Major, names []string, before, after map[string][]byte) (*result.Report, error) {
 	client, err := d.Cluster()
 	if err != nil {
 		return nil, err
 	}
-	major, err := d.ResolveHelm(ctx, options.Helm, nil, client)
+	major, err := d.ResolveHelm(ctx, helm, nil, client, nil)
 	if err != nil {
 		return nil, err
 	}

@@ -195,7 +195,7 @@ func (v *validator) checkEntry(ctx context.Context, entry preview.Entry) (found,
 			own = append(own, v.keysWithoutEffect(ctx, a)...)
 		}
 		if v.Helm == helmversion.Both && entry.IsChecked {
-			own = append(own, v.helmDifferences(a.App, entry)...)
+			own = append(own, v.helmDifferences(ctx, a.App, entry)...)
 		}
 		for _, f := range own {
 			if f.Rule == check.RuleParse && (failure >= 0 || a.Layers == nil) { // The preview has the error of values that do not parse.
@@ -221,8 +221,8 @@ func (v *validator) checkEntry(ctx context.Context, entry preview.Entry) (found,
 	return found, masked(inLayers, entry.Hide)
 }
 
-// helmDifferences returns a finding for each key to which Helm 3 and Helm 4 give other values.
-func (v *validator) helmDifferences(a appedit.App, entry preview.Entry) []finding.Finding {
+// helmDifferences returns a finding for each key with which Helm 3 and Helm 4 render other objects.
+func (v *validator) helmDifferences(ctx context.Context, a appedit.App, entry preview.Entry) []finding.Finding {
 	var files []helmtemplate.ValuesFile
 	for _, layer := range a.Layers {
 		text := layer.Text
@@ -231,7 +231,7 @@ func (v *validator) helmDifferences(a appedit.App, entry preview.Entry) []findin
 		}
 		files = append(files, helmtemplate.ValuesFile{Name: layer.File, Text: text})
 	}
-	found := helmtemplate.KeysThatDiffer(finding.Finding{App: a.Name}, a.Chart, files, v.Detector)
+	found := a.Release().HelmDifferences(ctx, finding.Finding{App: a.Name}, files, v.Detector)
 	for i, f := range found {
 		layer, key := a.LayerOf(appedit.KeyIn(f))
 		f.File, f.Line, f.Column = entry.Pair.After.File, entry.Pair.After.Line, 0
@@ -239,8 +239,6 @@ func (v *validator) helmDifferences(a appedit.App, entry preview.Entry) []findin
 			f.File = layer.File
 			f.Line, f.Column = layer.Position(key)
 		}
-		f.Next = "before Argo CD moves to Helm 4, compare the output of " + finding.Command("kubectl apl render") +
-			" with --helm=3 and with --helm=4"
 		found[i] = f
 	}
 	return found

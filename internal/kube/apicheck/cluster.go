@@ -139,7 +139,8 @@ func adviseOnStrategy(request dryrun.Request, problems []dryrun.Problem) {
 	}
 	for i, p := range problems {
 		if p.Type == dryrun.Immutable && p.At.HasPrefix(values.Path{}.Key("spec").Key("strategy")) {
-			problems[i].Next = "server-side apply keeps the default rollingUpdate; give the object the sync option ServerSideApply=false or Replace=true"
+			problems[i].Next = "server-side apply keeps the default rollingUpdate; give the object the sync option ServerSideApply=false or " +
+				"Replace=true, and the app the compare option ServerSideDiff=false"
 		}
 	}
 }

@@ -29,11 +29,7 @@ import (
 // refuse nothing that the server takes, and find 98 of 100 of its refusals. DIFFERENTIAL_SEED and DIFFERENTIAL_MUTATIONS
 // choose another run, and -v shows each miss.
 func TestDifferential(t *testing.T) {
-	count := 2400
-	if testing.Short() {
-		count = 800
-	}
-	count = numberFromEnv(t, "DIFFERENTIAL_MUTATIONS", count)
+	count := numberFromEnv(t, "DIFFERENTIAL_MUTATIONS", 2400)
 	d := newDifferential(t, numberFromEnv(t, "DIFFERENTIAL_SEED", 1))
 
 	// Creates come first, while the server is empty. An app that was applied server-side can go on client-side, and

@@ -120,7 +120,10 @@ func (p Project) permitsDestination(a *argocd.Application, namespace string, ver
 		deniesName, deniesServer := !isName && denies(names), !isServer && denies(servers)
 		deniesCluster := (deniesName || deniesServer) && isNamespace
 		isSurelyCluster := server != "" && isServer
-		if version.Has(argoversion.DeniesNamesLikeServers) {
+		if denies(names) || denies(namespaces) {
+			version.Matter()
+		}
+		if version.Peek().Has(argoversion.DeniesNamesLikeServers) {
 			isSurelyCluster = isSurelyCluster || (name != "" && isName)
 		} else {
 			deniesCluster = deniesCluster || deniesName

@@ -55,7 +55,8 @@ func application() fields {
 				"hydrateTo":   fields{"targetBranch!": text},
 			},
 			"syncPolicy": fields{
-				"automated":                fields{"allowEmpty enabled prune selfHeal": boolean},
+				"automated":                fields{"allowEmpty enabled prune rollbackAware selfHeal": boolean},
+				"manualDefaults":           fields{"applyOnly dryRun force prune": boolean},
 				"managedNamespaceMetadata": fields{"annotations labels": mapOf{text}},
 				"syncOptions":              listOf{text},
 				"retry": fields{

@@ -31,7 +31,7 @@ type Change struct {
 
 // refusesUnknownFields reports whether a server-side apply gets the object, in the sync or in the diff before it.
 func (c Change) refusesUnknownFields() bool {
-	return c.Sync != nil && (c.Sync.ServerSide(c.Object) || c.Sync.DiffsOnServer(c.Object))
+	return c.Sync != nil && (c.Sync.ServerSide(c.Object) || (c.Sync.DiffsOnServer(c.Object) && !c.Sync.DiffIsAssumed))
 }
 
 // Judge returns all that Argo CD's way of sending an object, and then an API server, have against a change. Every

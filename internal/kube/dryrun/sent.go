@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/apitypes"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -45,6 +47,10 @@ func (c Change) withDiff(ctx context.Context, server Server, request Request, se
 	if !sent.Refused() {
 		return result
 	}
+	if c.Sync.DiffIsAssumed && !c.Sync.ServerSide(c.Object) {
+		result.Problems = append(result.Problems, failsImpliedDiff(sent)...)
+		return result
+	}
 	result.Problems = slices.DeleteFunc(result.Problems, func(p Problem) bool { return p.Type == Suspect })
 	for _, p := range sent.Problems {
 		isSame := func(other Problem) bool { return other.Message == p.Message && slices.Equal(other.At, p.At) }
@@ -56,6 +62,20 @@ func (c Change) withDiff(ctx context.Context, server Server, request Request, se
 	result.Rebound = false
 	result.DiffFails = c.Before != nil // Argo CD creates a new object before it compares it.
 	return result
+}
+
+// failsImpliedDiff turns the refusals of a server-side diff into doubts. An older Argo CD has no such diff and goes on to the
+// sync, which may delete the object, so the result of the sync has to stand.
+func failsImpliedDiff(diff Result) (problems []Problem) {
+	for _, p := range diff.Problems {
+		if p.Refuses() {
+			problems = append(problems, Problem{
+				Type: Suspect, At: p.At, Next: "give the app the compare option ServerSideDiff=false, or name your version of Argo CD",
+				Message: argoversion.ApplyImpliesServerSideDiff.Versions() + " cannot compare the object, because its server-side diff is refused: " + p.Message,
+			})
+		}
+	}
+	return problems
 }
 
 // isPartial reports whether an object lacks a required field that the live object may have. It has none that an earlier
@@ -117,6 +137,9 @@ func (c Change) unsendable(result Result) (problems []Problem) {
 			Next: `set a text such as ""; a null removes only a default of the chart`,
 		})
 	}
+	if c.Sync.RefusesForce && c.Sync.ForcesServerSide(c.Object) {
+		problems = append(problems, c.forcedServerSide(at.Key(argocd.SyncOptionsAnnotation)))
+	}
 	isReported := slices.ContainsFunc(result.Problems, func(p Problem) bool { return slices.Equal(p.At, at) })
 	if c.Sync.ClientSide(c.Object) && !isReported && annotatedSize(c.Object) > MaxAnnotations {
 		problems = append(problems, Problem{
@@ -125,6 +148,19 @@ func (c Change) unsendable(result Result) (problems []Problem) {
 		})
 	}
 	return problems
+}
+
+// forcedServerSide returns the problem of an object for which Argo CD passes both --force and --server-side to kubectl.
+func (c Change) forcedServerSide(at values.Path) Problem {
+	problem := Problem{
+		At: at, Message: "Force=true fails a server-side apply, except in " + argoversion.ServerSideIgnoresForce.Versions(),
+		Next: "remove Force=true, or add Replace=true to delete the object and create it again",
+	}
+	if !syncrules.HasOption(c.Object, syncrules.ForceOption) {
+		problem.Message = "the live object's " + problem.Message
+		problem.Next = "first remove Force=true from the object in the cluster"
+	}
+	return problem
 }
 
 // annotatedSize returns the size of an object's annotations once kubectl has added its copy.

@@ -20,6 +20,9 @@ import (
 // OldestMinor is the oldest Kubernetes 1.x that the platform's charts install on.
 const OldestMinor = 29
 
+// NewestMinor is the Kubernetes 1.x whose types are compiled in.
+const NewestMinor = 37
+
 // Object returns the problems of an object. It reports only the first invalid field, and quotes no key or value.
 func Object(object map[string]any) []Problem {
 	u := &unstructured.Unstructured{Object: object}

@@ -8,7 +8,7 @@ import (
 )
 
 // Made returns the Application that apl-operator creates for a release whose chart is in a git repo, without values. It
-// follows apl-core at fdaae3a7c: getArgocdCoreAppManifest in src/cmd/apply-as-apps.ts, and src/applicationPatches.json.
+// follows apl-core v6.0 to v7: getArgocdCoreAppManifest in src/cmd/apply-as-apps.ts, and src/applicationPatches.json.
 func Made(id app.ID, repoURL, path, revision string) *Application {
 	return &Application{object: map[string]any{
 		"apiVersion": apiVersion,

@@ -14,7 +14,14 @@ import (
 // TestMadeIsTheOperators holds that every Application of the recorded platform is what Made makes of it, but for the values and what
 // the API server and Argo CD add.
 func TestMadeIsTheOperators(t *testing.T) {
-	file, err := os.Open(shared.Corpus(t, "live", "applications.yaml"))
+	t.Run("Corpus", func(t *testing.T) { testMade(t, shared.Corpus(t, "live", "applications.yaml")) })
+	for _, tag := range shared.Releases() {
+		t.Run(tag, func(t *testing.T) { testMade(t, shared.Release(t, tag, "applications.yaml")) })
+	}
+}
+
+func testMade(t *testing.T, recorded string) {
+	file, err := os.Open(recorded)
 	if err != nil {
 		t.Fatal(err)
 	}

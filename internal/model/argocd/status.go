@@ -1,6 +1,9 @@
 package argocd
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // Reported is the status that Argo CD reports for an Application. Its messages may contain secrets from templates.
 type Reported struct {
@@ -35,3 +38,25 @@ func (a *Application) Reported() Reported {
 	}
 	return out
 }
+
+// RollbackHold returns why auto-sync skips an Application that is out of sync, and how to end that, or "". From 3.7 on, Argo CD with
+// rollbackAware syncs no further commit after a rollback in its UI or CLI, until one has a trailer with the code of that rollback.
+func (a *Application) RollbackHold() string {
+	status := child(a.object, "status")
+	conditions, _ := status["conditions"].([]any)
+	isPaused := slices.ContainsFunc(conditions, func(c any) bool {
+		condition, _ := c.(map[string]any)
+		return text(condition, "type") == "AutoSyncPausedWarning"
+	})
+	if !isPaused || a.Syncing() || a.Reported().Sync != "OutOfSync" {
+		return ""
+	}
+	hold := "Argo CD holds its auto-sync after a rollback (rollbackAware); sync it"
+	if code := text(status, ResumeCodeField); code != "" {
+		hold += ", or push a commit with the trailer Argocd-Resume: " + code
+	}
+	return hold
+}
+
+// ResumeCodeField is the field of an Application's status that RollbackHold reads, besides the conditions and the sync.
+const ResumeCodeField = "autoSyncResumeCode"

@@ -10,8 +10,8 @@ import (
 )
 
 const (
-	// Reference is the version that counts if none is known. App Platform ships it.
-	Reference = "3.4"
+	// Reference is the version that counts if none is known. App Platform ships it, and it is the newest that we know.
+	Reference = "3.6"
 	// Oldest is the oldest version that the preview was compared with. An older one is treated like it.
 	Oldest = "3.2"
 )
@@ -41,14 +41,42 @@ func Assumed() Version { return Version{mattered: &atomic.Bool{}} }
 // IsKnown reports whether the version was parsed.
 func (v Version) IsKnown() bool { return v.number != nil }
 
+// IsNewerThanReference reports whether the version can have fields and rules that we do not know.
+func (v Version) IsNewerThanReference() bool {
+	return v.IsKnown() && v.atLeast(Reference) && !v.IsSameMinor(Reference)
+}
+
+// After returns the version that runs once a change is synced, given the versions that git deploys before and after it. Either can be
+// "". Git counts only if it has deployed this minor version, since it could otherwise describe the Argo CD of another cluster.
+func (v Version) After(before, after string) Version {
+	if _, err := Parse(before); err != nil || !v.IsSameMinor(before) {
+		return v
+	}
+	later, err := Parse(after)
+	if err != nil || before == after {
+		return v
+	}
+	return later
+}
+
 // Has reports whether the version has a feature. Call it only where the answer can change a result; see Mattered.
 func (v Version) Has(f Feature) bool {
 	since := f.since()
 	has := v.atLeast(since[0]) || slices.ContainsFunc(since[1:], v.hasPatch)
-	if has && v.mattered != nil {
-		v.mattered.Store(true)
+	if has {
+		v.Matter()
 	}
 	return has
+}
+
+// Peek returns the version in a form whose answers do not count for Mattered. The caller calls Matter if an answer has had an effect.
+func (v Version) Peek() Version { return Version{number: v.number} }
+
+// Matter notes that a result can be another one with the Oldest.
+func (v Version) Matter() {
+	if v.mattered != nil {
+		v.mattered.Store(true)
+	}
 }
 
 // MayHave reports whether the version has a feature, or could have it. An unknown version could be any, and one without a patch

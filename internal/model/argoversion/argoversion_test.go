@@ -27,8 +27,8 @@ func TestHas(t *testing.T) {
 
 func TestMattered(t *testing.T) {
 	v := Assumed()
-	if v.Has(ServerSideRBAC) || v.Mattered() {
-		t.Error("a feature that neither the reference nor the oldest version has must not matter")
+	if v.Has(RefusesExternalSchemas) || !v.Peek().Has(PreDeleteHooks) || v.Mattered() {
+		t.Error("neither a feature that the reference lacks nor a peek must matter")
 	}
 	if !v.Has(PreDeleteHooks) || !v.Mattered() {
 		t.Error("a feature that only the reference has must matter")
@@ -41,7 +41,7 @@ func TestMayHave(t *testing.T) {
 		feature      Feature
 		has, mayHave bool
 	}{
-		{"", ClaimTemplateOption, false, true},
+		{"", RefusesExternalSchemas, false, true},
 		{"3.3", ClaimTemplateOption, false, false},
 		{"3.4", ClaimTemplateOption, false, true},
 		{"3.4.17", ClaimTemplateOption, false, false},
@@ -58,6 +58,20 @@ func TestMayHave(t *testing.T) {
 		v, _ := Parse(test.version) // The empty text is no version.
 		if has, mayHave := v.Has(test.feature), v.MayHave(test.feature); has != test.has || mayHave != test.mayHave {
 			t.Errorf("%q, for a feature of %s: has it: %t, may have it: %t", test.version, test.feature.Versions(), has, mayHave)
+		}
+	}
+}
+
+func TestAfter(t *testing.T) {
+	for name, c := range map[string]struct{ running, before, after, want string }{
+		"an upgrade":                  {"3.4.3", "3.4.4", "3.6.3", "3.6.3"},
+		"a change of something else":  {"3.4.3", "3.4.4", "3.4.4", "3.4.3"},
+		"another cluster's Argo CD":   {"3.4.3", "3.5.1", "3.6.3", "3.4.3"},
+		"a change that adds Argo CD":  {"3.4.3", "", "3.6.3", "3.4.3"},
+		"one after which git is mute": {"3.4.3", "3.4.3", "", "3.4.3"},
+	} {
+		if got := MustParse(c.running).After(c.before, c.after).String(); got != c.want {
+			t.Errorf("%s: got %s, want %s", name, got, c.want)
 		}
 	}
 }

@@ -66,6 +66,8 @@ const (
 	// DeniesNamesLikeServers means that a destination of an AppProject that denies by a cluster's name does so only together with
 	// its namespace, as one with a server always has.
 	DeniesNamesLikeServers
+	// ServerSideIgnoresForce means that Force=true does not fail a server-side apply (argo-cd issue 29624).
+	ServerSideIgnoresForce
 )
 
 // since returns the first version with a feature. The first patches of older minor versions that have got it too follow.
@@ -83,7 +85,7 @@ func (f Feature) since() []string {
 		return []string{"3.6", "3.5.12", "3.4.18"}
 	case DurationFunctions, ExtensionFilterOption, SkipsEmptyComponents:
 		return []string{"3.6"}
-	case IgnoreAnnotation, ApplyImpliesServerSideDiff, TplInSets, DeniesNamesLikeServers:
+	case IgnoreAnnotation, ApplyImpliesServerSideDiff, TplInSets, DeniesNamesLikeServers, ServerSideIgnoresForce:
 		return []string{"3.6"}
 	case RefusesExternalSchemas:
 		return []string{"3.6.5"}

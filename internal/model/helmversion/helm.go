@@ -18,6 +18,8 @@ const (
 	Auto Major = ""
 	V3   Major = "3"
 	V4   Major = "4"
+	// OfArgoCD asks for the Helm that Argo CD runs. Until that is known, it acts as V4, which the reference version runs.
+	OfArgoCD Major = "auto"
 	// Both acts as V4, and also makes the validate command report where Helm 3 gives a different result.
 	Both Major = "both"
 )
@@ -25,7 +27,7 @@ const (
 // ParseMajor reads auto, 3 or 4.
 func ParseMajor(text string) (Major, error) {
 	switch m := Major(text); m {
-	case "auto":
+	case OfArgoCD:
 		return Auto, nil
 	case Auto, V3, V4:
 		return m, nil
@@ -42,7 +44,7 @@ func Of(argoCD argoversion.Version) Major {
 }
 
 // Is4 reports whether m acts as Helm 4.
-func (m Major) Is4() bool { return m == V4 || m == Both }
+func (m Major) Is4() bool { return m == V4 || m == Both || m == OfArgoCD }
 
 // Version returns the version of the library that is built in.
 func (m Major) Version() string {

@@ -11,6 +11,8 @@ type Options struct {
 	ServerSideApply, Replace bool
 	// ServerSideDiff is true if Argo CD compares objects by a dry run of server-side apply.
 	ServerSideDiff bool
+	// DiffIsAssumed is true if only a version of Argo CD that nobody has named turns ServerSideDiff on.
+	DiffIsAssumed bool
 	// NoValidation is Validate=false, and SkipsMissingKinds is SkipDryRunOnMissingResource=true.
 	NoValidation, SkipsMissingKinds bool
 	// NoNamespace is true if the destination has no namespace.
@@ -19,6 +21,8 @@ type Options struct {
 	ServerSideRBAC bool
 	// ReconcilesReplace is true for an older version, which runs that before a replace too.
 	ReconcilesReplace bool
+	// RefusesForce is true for a version of Argo CD in which Force=true fails a server-side apply.
+	RefusesForce bool
 	// Force is true if the live object has Force=true; see WithLive.
 	Force bool
 }
@@ -116,6 +120,11 @@ func (o Options) AlwaysRecreates(object map[string]any) bool {
 // Forces reports whether a sync deletes the object if its update is refused. Server-side apply cannot be forced.
 func (o Options) Forces(object map[string]any) bool {
 	return o.hasForce(object) && !o.ServerSide(object)
+}
+
+// ForcesServerSide reports whether the object has Force=true, and gets a server-side apply; see RefusesForce.
+func (o Options) ForcesServerSide(object map[string]any) bool {
+	return o.hasForce(object) && o.ServerSide(object)
 }
 
 // TriesUpdate reports whether a sync sends the object as an update of the old one, at least at first.

@@ -119,8 +119,9 @@ func (c checker) environment(ctx context.Context, e *Environment, checked *[]fin
 	found = append(found, c.checkChart(ctx, e, e.Resolved, layers)...)
 	if at := e.place(); c.Helm == helmversion.Both {
 		loaded, _ := c.load(ctx, e, e.Resolved) // checkChart has reported a missing chart
+		release := helmtemplate.Input{Chart: loaded, Rendering: c.rendering(c.Renderer, e, layers)}
 		place := finding.Finding{App: e.ID(), File: at.File, Line: at.Line}
-		found = append(found, helmtemplate.KeysThatDiffer(place, loaded, texts, c.Detector)...)
+		found = append(found, release.HelmDifferences(ctx, place, texts, c.Detector)...)
 	}
 	if e.Pending != nil {
 		for _, f := range c.checkChart(ctx, e, *e.Pending, layers) {

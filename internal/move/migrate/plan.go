@@ -51,6 +51,8 @@ type Input struct {
 	Capabilities *Capabilities
 	// ArgoCD is the cluster's Argo CD version, or empty if unknown.
 	ArgoCD string
+	// DeployedArgoCD is the version that comes with the platform's charts. It is set only if ArgoCD is empty.
+	DeployedArgoCD string
 	// Releases reads Helm releases from the cluster. It is nil without a cluster.
 	Releases live.Releases
 	// Cluster holds the facts for the preflight checks. It is nil without a cluster.

@@ -27,6 +27,7 @@ func (p *planner) preflight(ctx context.Context, plan *Plan, decisions []*decisi
 	p.noteOperator(plan)
 	plan.Preflight = preflight.Check(preflight.Input{
 		Cluster:         p.in.Cluster,
+		DeployedArgoCD:  p.in.DeployedArgoCD,
 		Applications:    p.in.Applications,
 		Moving:          moving,
 		ValuesRepoURL:   plan.ValuesRepo.URL,

@@ -42,6 +42,9 @@ func (r *reporter) detail(a *argocd.Application) string {
 	if text := r.trouble(a).why; text != "" {
 		return ": " + text
 	}
+	if hold := a.RollbackHold(); hold != "" {
+		return ": " + hold
+	}
 	if a.Syncing() {
 		return strings.TrimSuffix(": sync in progress: "+r.masked(a.Reported().Message), ": ")
 	}
@@ -53,6 +56,9 @@ func (r *reporter) detail(a *argocd.Application) string {
 func (r *reporter) syncCommand(a *argocd.Application) finding.Advice {
 	if a.Syncing() {
 		return r.describeCommand(a.Name())
+	}
+	if a.RollbackHold() != "" { // A refresh does not end that.
+		return finding.Command("argocd app sync", a.Name())
 	}
 	return r.refreshCommand(a.Name())
 }

@@ -57,7 +57,7 @@ func (n *Node) WithLines() *Node {
 // WithFiles returns a loaded Application as it would be if some files had other texts. Its owners stay as they are, but a set
 // generates its options for Helm and Kustomize again. It has no children. The texts must not add or remove a manifest.
 func (n *Node) WithFiles(ctx context.Context, files map[string][]byte) *Node {
-	side := &Side{Side: n.Side.With(files), Graph: n.Side.Graph}
+	side := &Side{Side: n.Side.With(files), Graph: n.Side.Graph, Loader: n.Side.Loader}
 	declaration := n.withRegeneratedOptions(ctx, files)
 	declared := side.ParseFile(n.File).Declared
 	if _, number := n.Written(); 0 <= number && number < len(declared) {

@@ -145,7 +145,7 @@ func (n *Node) State() syncrisk.State {
 	}
 }
 
-func (p *Pair) argoCD() argoversion.Version { return p.Node().Side.Graph.Loader.ArgoCD }
+func (p *Pair) argoCD() argoversion.Version { return p.Node().Side.Loader.ArgoCD }
 
 // pruning renders both sides of the pair on its first call. A source that fails has no objects.
 func (p *Pair) pruning(ctx context.Context) *syncrisk.Pruning {

@@ -91,7 +91,7 @@ func (n *Node) loadInput(ctx context.Context, from argocd.Source) *Input {
 	g := n.Side.Graph
 	load := func(mode source.Mode) *Input {
 		in := &Input{Reads: n.Side.ReaderOf(mode), namespace: n.App.DestinationNamespace(), first: &firstRender{}, isCacheOnly: mode == source.CacheOnly}
-		in.Source = g.Loader.Load(ctx, in.Reads, n.App, n.namespace, from)
+		in.Source = n.Side.Loader.Load(ctx, in.Reads, n.App, n.namespace, from)
 		return in
 	}
 	if !g.FetchScope.includes(n, from) {

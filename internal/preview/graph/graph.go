@@ -79,8 +79,8 @@ func New(repo *source.Repo, changed *changeset.Changes, loader *render.Loader, o
 	if g.Parsed == nil {
 		g.Parsed = &ParsedFiles{}
 	}
-	g.Base = &Side{Side: repo.Base, Graph: g}
-	g.Work = &Side{Side: repo.Work, Graph: g}
+	g.Base = &Side{Side: repo.Base, Graph: g, Loader: loader}
+	g.Work = &Side{Side: repo.Work, Graph: g, Loader: loader}
 	g.ClustersInFiles = sync.OnceValue(g.findClusters)
 	return g
 }

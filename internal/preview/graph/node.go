@@ -29,8 +29,10 @@ var errTooMany = limit.Errorf("Applications are nested over %d deep, or there ar
 type Side struct {
 	*source.Side
 	Graph *Graph
-	nodes sync.Map // by nodeKey
-	count atomic.Int64
+	// Loader is that of the graph, unless the change brings the work tree another Argo CD.
+	Loader *render.Loader
+	nodes  sync.Map // by nodeKey
+	count  atomic.Int64
 
 	kustomizations concurrent.Cache[struct{}, Kustomizations]
 }
@@ -153,6 +155,9 @@ func (n *Node) loadSources(ctx context.Context) {
 	for _, s := range details.sources {
 		in := n.loadInput(ctx, s)
 		in.Key = fmt.Sprintln(details.identity, s.RepoURL, s.Chart, s.Path, s.TargetRevision, in.Options, in.Reads.Content(), in.Err)
+		if g := n.Side.Graph; g.Work.Loader != g.Base.Loader {
+			in.Key += n.Side.Loader.ToolsOf(in.Source)
+		}
 		n.Inputs = append(n.Inputs, in)
 		n.Assumptions = append(n.Assumptions, assumptionsOf(in.Source)...)
 	}

@@ -38,7 +38,7 @@ func (p *Pair) DeclaredAt(ctx context.Context, commit string) (*Pair, error) {
 
 func (s *Side) at(ctx context.Context, commit string) (*Side, error) {
 	files, err := s.At(ctx, commit)
-	return &Side{Side: files, Graph: s.Graph}, err
+	return &Side{Side: files, Graph: s.Graph, Loader: s.Loader}, err
 }
 
 // declaredOn returns the same pair on another side, or nil. Its owners are loaded, and its own node is not.

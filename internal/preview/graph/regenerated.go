@@ -48,7 +48,7 @@ func (n *Node) Regenerated(ctx context.Context, files map[string][]byte) (*Node,
 	if !n.generatesFrom(files) {
 		return n, nil
 	}
-	side := &Side{Side: n.Side.With(files), Graph: n.Side.Graph}
+	side := &Side{Side: n.Side.With(files), Graph: n.Side.Graph, Loader: n.Side.Loader}
 	set := &Node{Declaration: n.Declaration, Side: side, namespace: n.namespace, depth: n.depth}
 	if number := n.numberWithGenerators(); number >= 0 {
 		written := n.Side.ParseFile(n.File).Declared[number].Tree

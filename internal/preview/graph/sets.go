@@ -29,7 +29,7 @@ func (n *Node) loadSet(ctx context.Context) {
 		n.hasOpenedRepo = true
 		return n.generatorFiles(n.reads)(ctx, url, revision)
 	}
-	apps, err := appset.GenerateForClusters(ctx, g.Loader.ArgoCD, set, openRepo, n.readClusters)
+	apps, err := appset.GenerateForClusters(ctx, n.Side.Loader.ArgoCD, set, openRepo, n.readClusters)
 	if (len(apps) > 0 || err != nil) && n.missesMetadata() {
 		err = ClustersError("it uses the labels or annotations of its clusters, and the repo has no cluster Secret")
 	}
@@ -114,7 +114,7 @@ func (n *Node) UnknownApps(ctx context.Context) (apps []map[string]any, read []s
 		return nil, nil
 	}
 	reader := n.Side.Reader()
-	apps = appset.GenerateUnknown(ctx, n.Side.Graph.Loader.ArgoCD, n.Tree, n.generatorFiles(reader))
+	apps = appset.GenerateUnknown(ctx, n.Side.Loader.ArgoCD, n.Tree, n.generatorFiles(reader))
 	isKnown := func(app object) bool {
 		hasItsName := func(child *Node) bool { return child.Name == kubefields.NestedString(app, "metadata", "name") }
 		return slices.ContainsFunc(n.Children, hasItsName) && !appset.UnknownPart.MatchString(phrase.JSON(app))

@@ -60,7 +60,7 @@ func (c Chart) Defaults() []Layer {
 		return nil
 	}
 	text, _ := c.Of.Side.Tree.ReadFile(file) // A chart need not have it.
-	doc, err := c.Of.Side.Graph.Loader.Helm.Parse(file, text)
+	doc, err := c.Of.Side.Loader.Helm.Parse(file, text)
 	if err != nil {
 		return nil
 	}

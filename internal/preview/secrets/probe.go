@@ -153,7 +153,7 @@ func (p *probe) unknown() []marker.Value {
 // written returns the values that this repo and the Application give to the charts of a source. It does not need the charts.
 func (p *probe) written() (out []marker.Value) {
 	for _, file := range p.writtenFiles() {
-		if doc, err := p.of.Side.Graph.Loader.Helm.Parse(file.Name, file.Text); err == nil { // No app can show a file that does not parse.
+		if doc, err := p.of.Side.Loader.Helm.Parse(file.Name, file.Text); err == nil { // No app can show a file that does not parse.
 			out = append(out, marker.Values(values.Plain(doc.Values))...)
 		}
 	}

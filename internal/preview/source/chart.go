@@ -161,8 +161,7 @@ func (s *Side) inFolder(mode Mode, found *chart.Located, dir string) (*located, 
 		return nil, err
 	}
 	key := func() string { return folder + string(mode) }
-	read := func() (*chart.Chart, error) { return found.LoadFor(s.repo.options.Helm) }
-	return &located{files: t, dir: dir, note: found.Note(), digest: s.repo.digestOf(found), key: key, read: read}, nil
+	return &located{files: t, dir: dir, note: found.Note(), digest: s.repo.digestOf(found), key: key, read: found.Load}, nil
 }
 
 // inTree returns a folder of a tree. Helm reads only from disk, so loading a chart writes out its inputs.
@@ -182,7 +181,7 @@ func (s *Side) inTree(ctx context.Context, mode Mode, t *Tree, dir string) *loca
 		if err != nil {
 			return nil, err
 		}
-		return found.LoadFor(s.repo.options.Helm)
+		return found.Load()
 	}
 	return &located{files: t, dir: dir, note: t.note, key: key, read: read}
 }

@@ -12,7 +12,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
 )
 
@@ -36,10 +35,9 @@ func (r *Reader) BuildOptions() kustomize.Flags {
 	})
 }
 
-// Configure sets the Helm that loads charts. It also sets the recorded options of Kustomize, which may be nil, unless the
-// user has given some. Call it before any source is loaded.
-func (r *Repo) Configure(major helmversion.Major, buildOptions *string) error {
-	r.options.Helm = major
+// Configure sets the recorded options of Kustomize, which may be nil, unless the user has given some. Call it before any source
+// is loaded.
+func (r *Repo) Configure(buildOptions *string) error {
 	if buildOptions == nil || r.options.Kustomize.From != "" {
 		return nil
 	}

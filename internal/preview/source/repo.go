@@ -18,7 +18,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
@@ -44,8 +43,7 @@ type Options struct {
 	Hosts         Hosts             // limits Fetch, unless it is nil
 	Staged        bool              // reads what git commit would commit, in place of the work tree
 	IndexFile     string            // the GIT_INDEX_FILE of a hook, or ""
-	Helm          helmversion.Major
-	Kustomize     kustomize.Flags // replaces the build options that the repo sets, unless From is empty
+	Kustomize     kustomize.Flags   // replaces the build options that the repo sets, unless From is empty
 }
 
 // Repo is a clone with the two sides of a change.

@@ -22,7 +22,7 @@ import (
 func TestNullsOfAnyChart(t *testing.T) {
 	defer log.SetOutput(log.Writer())
 	log.SetOutput(io.Discard)
-	program, dir, ctx := fixture.Must(exec.LookPath("platform-helm")), t.TempDir(), t.Context()
+	program, dir, ctx := fixture.Must(exec.LookPath("older-helm")), t.TempDir(), t.Context()
 	rapid.Check(t, func(t *rapid.T) {
 		files := map[string][]byte{"templates/all.yaml": []byte("values: {{ toJson .Values }}\n")}
 		drawFiles(t, drawChart(t, "top", rapid.IntRange(0, 2).Draw(t, "depth"))(), "", files)

@@ -37,6 +37,8 @@ type Rendering struct {
 	SkipCRDs, SkipSchema bool
 	// Known holds documents from an earlier Render. Identical documents are not parsed again.
 	Known []Document
+	// Adjust returns other values for the templates, given the merged ones, which it must not modify. It may be nil.
+	Adjust func(merged map[string]any) map[string]any
 	// Engine replaces functions of the templates, and keeps parsed ones. Only this module can set it.
 	Engine helmengine.Options
 }
@@ -105,6 +107,9 @@ func (c *Chart) render(ctx context.Context, in Rendering) ([]Document, error) {
 		if err := c.library().Validate(own, coalesced); err != nil {
 			return nil, fmt.Errorf("%w: %w", ErrRender, redactSchemaError(err.Error()))
 		}
+	}
+	if in.Adjust != nil {
+		coalesced = in.Adjust(coalesced)
 	}
 	release := helmsdk.Release{Name: in.Release, Namespace: in.Namespace, KubeVersion: in.KubeVersion, APIVersions: in.APIVersions, Engine: in.Engine}
 	rendered, err := c.library().Render(ctx, own, coalesced, release)

@@ -38,6 +38,21 @@ func AsOlder(snapshot Snapshot) (Snapshot, error) {
 	return older, nil
 }
 
+// DiffersInOlder reports whether Kustomize 5.8.1 can give another result than 5.8.3, for one of the causes that AsOlder knows.
+func (s Snapshot) DiffersInOlder() bool {
+	for dir, k := range s.Kustomizations {
+		labelsTemplates := slices.ContainsFunc(k.Labels, func(l types.Label) bool { return l.IncludeTemplates })
+		switch {
+		case labelsTemplates && s.mentions("volumeClaimTemplates"),
+			len(k.Images) > 0 && (s.mentions("@sha512:") || s.mentions("@sha384:")),
+			slices.ContainsFunc(k.SecretGenerator, merges) && s.mentions("stringData"),
+			s.unbridged(dir, k) != "":
+			return true
+		}
+	}
+	return false
+}
+
 // unsupportedError is an errors.ErrUnsupported with its own text.
 type unsupportedError string
 

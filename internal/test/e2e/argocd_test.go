@@ -20,6 +20,7 @@ import (
 
 	"k8s.io/client-go/tools/clientcmd"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 )
 
@@ -45,7 +46,7 @@ type argoCD struct {
 	t   *testing.T
 	dir string
 	env []string
-	// version is the version of the programs in ARGOCD_ASSETS, such as v3.2.11.
+	// version is the version of the programs in ARGOCD_ASSETS, such as v3.6.3.
 	version string
 
 	patience time.Duration // how long eventually waits
@@ -89,7 +90,11 @@ func startArgoCD(t *testing.T, env ...string) *argoCD {
 	redis, repoServer := a.freePort(), a.freePort()
 	a.serve("redis-server --bind 127.0.0.1 --save '' --appendonly no --port " + redis)
 	a.waitForPort(redis)
-	a.serve("env ARGOCD_BINARY_NAME=argocd-repo-server argocd --disable-tls --address 127.0.0.1 --port " + repoServer +
+	withoutTLS := "--disable-tls"
+	if argoversion.IsKnownToHave(a.version, argoversion.HelmVersion4) { // From 3.5 on, it asks clients for a certificate.
+		withoutTLS += " --client-ca-path="
+	}
+	a.serve("env ARGOCD_BINARY_NAME=argocd-repo-server argocd " + withoutTLS + " --address 127.0.0.1 --port " + repoServer +
 		" --metrics-address 127.0.0.1 --metrics-port " + a.freePort() + " --redis 127.0.0.1:" + redis)
 	// Without the garbage collector a cascading delete never ends, and a lost object would go unnoticed.
 	a.collector = a.serve(`kube-controller-manager --kubeconfig "$KUBECONFIG" --leader-elect=false --secure-port 0` +

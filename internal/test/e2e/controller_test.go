@@ -196,7 +196,7 @@ func (u *unattended) enableApp() {
 	}
 	u.waitUntilSynced()
 	u.onlyCommit(settings, "Move")
-	u.check(contains(u.git.File(u.t, applicationFile(newApp)), "v6.3.0"))
+	u.check(contains(u.git.File(u.t, applicationFile(newApp)), "v7.0.0"))
 }
 
 func (u *unattended) submit() {

@@ -31,23 +31,23 @@ type upgradeResult struct {
 
 // upgrade changes the chart and the values of every app, while the root app is slow.
 func (u *unattended) upgrade() {
-	result := u.upgradeTo(firstVersion, "v6.3.0")
+	result := u.upgradeTo(firstVersion, "v7.0.0")
 	if len(result.mixtures) > 0 {
 		u.t.Errorf("new values on an old chart:\n%s", strings.Join(result.mixtures, "\n"))
 	}
-	if result.hookSaw != "v6.3.0" {
+	if result.hookSaw != "v7.0.0" {
 		u.t.Errorf("the post hook ran on chart %s", result.hookSaw)
 	}
-	u.onlyCommit(result.settings, "Upgrade 8 apps to v6.3.0")
+	u.onlyCommit(result.settings, "Upgrade 8 apps to v7.0.0")
 }
 
 // upgradeWithoutPause shows that the checks of upgrade can fail.
 func (u *unattended) upgradeWithoutPause() {
 	u.check(u.controller.Signal(syscall.SIGTERM))
 	u.startController("--pause-limit=0")
-	result := u.upgradeTo("v6.3.0", "v6.4.0")
+	result := u.upgradeTo("v7.0.0", "v7.1.0")
 	all := strings.Join(result.mixtures, "\n")
-	u.check(errors.Join(contains(all, "has run"), contains(all, "has synced"), contains(result.hookSaw, "v6.3.0")))
+	u.check(errors.Join(contains(all, "has run"), contains(all, "has synced"), contains(result.hookSaw, "v7.0.0")))
 }
 
 // upgradeTo stops the root app until Argo CD has polled the controller's commit, and the given functions have run.

@@ -109,7 +109,7 @@ spec:
 	second := sync("v2")
 
 	var report result.Report
-	out, _ := p.command("cd repo; kubectl-apl diff --base v1 -o json" + outside).Output() // It exits 1 for a difference.
+	out, _ := p.command("cd repo; kubectl-apl diff --base v1 -o json --argocd-version " + p.version + outside).Output() // It exits 1 for a difference.
 	p.check(json.Unmarshal(out, &report))
 	if len(report.Apps) != len(cases) {
 		t.Fatalf("the preview has %d apps:\n%s", len(report.Apps), out)

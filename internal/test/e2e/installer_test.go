@@ -106,9 +106,9 @@ func startInstalled(t *testing.T, namespaces ...string) *unattended {
 
 // installWithOldFields installs a release with replicas and an annotation that the platform has dropped since.
 func (u *unattended) installWithOldFields(release *unstructured.Unstructured) {
-	helm := "helm" // Argo CD's own comes first on the PATH of u.run.
+	helm := "older-helm"
 	if field(release, "spec", "destination", "namespace") == "shop" {
-		helm4, err := exec.LookPath("helm")
+		helm4, err := exec.LookPath("helm") // Argo CD's own comes first on the PATH of u.run.
 		u.check(err)
 		u.check(contains(u.run(finding.ShellQuote(helm4)+" version"), `"v4.`))
 		helm = finding.ShellQuote(helm4)

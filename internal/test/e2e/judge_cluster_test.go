@@ -43,9 +43,6 @@ type recorder struct {
 
 func startRecorder(t *testing.T) *recorder {
 	t.Helper()
-	if _, err := exec.LookPath("kustomize"); err != nil {
-		t.Fatal("kustomize is not on the PATH; run make test-judge")
-	}
 	t.Setenv("GOGC", "400") // for the API server
 	r := &recorder{fleet: startSets(t,
 		"ARGOCD_RECONCILIATION_TIMEOUT=24h", "ARGOCD_APPLICATIONSET_CONTROLLER_REQUEUE_AFTER=24h",

@@ -74,8 +74,8 @@ func (p *platform) moveApps() {
 	p.check(limit("750m"))
 
 	p.run(`cd platform; printf 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: wiki-upgraded}\n' >charts/wiki/templates/upgraded.yaml
-		git add -A; git commit -qm Upgrade; git tag v6.3.0`)
-	p.console("sed -i.old s/v6.2.0/v6.3.0/ env/settings/otomi.yaml; rm env/settings/otomi.yaml.old")
+		git add -A; git commit -qm Upgrade; git tag v7.0.0`)
+	p.console("sed -i.old s/v6.6.0/v7.0.0/ env/settings/otomi.yaml; rm env/settings/otomi.yaml.old")
 	inClone("git pull -q; kubectl-apl reconcile --push --wait")
 	inClone("kubectl-apl status")
 	p.waitUntilSynced() // the apps that are still inline

@@ -30,11 +30,11 @@ import (
 
 const (
 	pollEvery    = time.Second // the real operator polls every 15 seconds
-	firstVersion = "v6.2.0"
+	firstVersion = "v6.6.0"
 	hookApp      = "edge-router-edge-crds" // it has no pods, so it can be Healthy here
 )
 
-// operator stands in for apl-operator (linode/apl-core at fdaae3a7c, src/cmd/apply-as-apps.ts). It stops while its
+// operator stands in for apl-operator (linode/apl-core v6.6.0 and v7, src/cmd/apply-as-apps.ts). It stops while its
 // Deployment is scaled to 0. In place of helmfile, it takes the recorded Applications, and merges the settings into their
 // values.
 type operator struct {

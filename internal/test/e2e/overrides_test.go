@@ -38,7 +38,7 @@ func TestOverrides(t *testing.T) {
 	u.onlyCommit(edited, "Update")
 
 	u.operator.change(func() { u.setReleases("new.example.test", "console:80", "LEVEL=info", "TRACING=on") })
-	if mixtures := u.upgradeTo(firstVersion, "v6.3.0").mixtures; len(mixtures) > 0 {
+	if mixtures := u.upgradeTo(firstVersion, "v7.0.0").mixtures; len(mixtures) > 0 {
 		t.Errorf("new values on an old chart:\n%s", strings.Join(mixtures, "\n"))
 	}
 	u.collectorHas("HOST=new.example.test LEVEL=debug TRACING=on MINE=yes")
@@ -152,7 +152,7 @@ func TestRemovedKey(t *testing.T) {
 	u.conflictsAre(0)
 	u.limitsAre("memory=256Mi")
 
-	u.upgradeTo(firstVersion, "v6.3.0")
+	u.upgradeTo(firstVersion, "v7.0.0")
 	u.conflictsAre(0)
 	u.eventually(func() error { return u.command("cd values; git pull -q; kubectl-apl status telemetry").Run() })
 	u.limitsAre("memory=256Mi")

@@ -47,7 +47,7 @@ func editEachLayer(t *testing.T, isServerSide bool) {
 	const inline = "apps/apps.yaml"
 	edits := []struct{ app, file, removal string }{
 		{"north", "values/north.yaml", "OK"}, {"text", inline, "OK"}, {"parameter", inline, "OK"}, {"bare", inline, "OK"},
-		{"wrapper", "charts/wrapper/values.yaml", "Warning: a removal does not hold under Helm 4"},
+		{"wrapper", inline, "OK"}, // Under Helm 4, a null in the wrapper's values.yaml would remove nothing.
 		{"object", inline, map[bool]string{false: "Refused", true: "OK"}[isServerSide]},
 		// No commit may follow this edit until it has arrived. Argo CD resolves each of the app's two sources by itself. With
 		// a push in between, it tries to sync two commits of one repo, and retries that for five minutes.
@@ -56,7 +56,7 @@ func editEachLayer(t *testing.T, isServerSide bool) {
 	for _, edit := range edits {
 		f.pushEdit("resources deployment/"+edit.app+" --limits=cpu=0", edit.removal, edit.file)
 		for _, helm := range []string{"3", "4"} {
-			holds := edit.removal == "OK" || (edit.app == "wrapper" && helm == "3")
+			holds := edit.removal == "OK"
 			if stays := strings.Contains(f.run("cd deploy; kubectl-apl render "+edit.app+" --helm "+helm), "200m"); stays == holds {
 				t.Errorf("%s has its limit under Helm %s: %t", edit.app, helm, stays)
 			}
@@ -78,6 +78,9 @@ func editEachLayer(t *testing.T, isServerSide bool) {
 	want["tagged-web"] = want["tagged-web"].after(func(d *deployed) { d.Image = "web:1.10" })
 
 	for _, edit := range edits {
+		if edit.app == "wrapper" {
+			edit.file = "charts/wrapper/values.yaml" // It has the value already.
+		}
 		f.pushEdit("replicas deployment/"+edit.app+" 7", "OK", edit.file)
 		want[edit.app] = want[edit.app].after(func(d *deployed) { d.Replicas = "7" })
 	}

@@ -25,6 +25,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
 // platform is testdata/platform, deployed by Argo CD. The scratch folder has its charts and exports in platform/, and
@@ -43,6 +44,8 @@ func newPlatform(t *testing.T) *platform {
 	p.check(os.CopyFS(filepath.Join(p.dir, "platform"), os.DirFS("../../../testdata/platform")))
 	p.check(os.CopyFS(filepath.Join(p.dir, "platform/values-repo"), os.DirFS("testdata/values-repo")))
 	p.run("mv platform/values-repo values; git init -q --bare -b main values.git")
+	p.run("sed -i.old s/v6.2.0/" + firstVersion + "/ values/" + layout.SettingsFile + "; rm values/" + layout.SettingsFile + ".old")
+	p.run("mkdir -p platform/charts/argocd/templates; echo '{name: argo-cd, version: 1.0.0, appVersion: " + p.version + "}' >platform/charts/argocd/Chart.yaml")
 	p.Install(t, p.read("../../../testdata/platform/charts/edge-crds/crds/routes.yaml"))
 	p.Install(t, p.read("testdata/externalsecrets.yaml"))
 	repo := p.dir + "/values.git"

@@ -155,7 +155,7 @@ func (u *unattended) suspension() {
 	u.behindAre(0)
 	u.aplSays("values mailer-cache --set replica.count=2 --charts ../platform --push --wait", 2, "is suspended")
 	u.behindAre(1)
-	result := u.upgradeTo(firstVersion, "v6.3.0", func() { u.aplSays("resume mailer-cache --timeout 5s", 2, "stays suspended") })
+	result := u.upgradeTo(firstVersion, "v7.0.0", func() { u.aplSays("resume mailer-cache --timeout 5s", 2, "stays suspended") })
 	u.aplSays("status", 1, "suspended (Restore the database)")
 	if events := changes(); len(events) > 1 || len(result.mixtures) > 0 {
 		u.t.Errorf("the suspended app has changed %d times; mixed syncs: %q", len(events)-1, result.mixtures)
@@ -172,7 +172,7 @@ func (u *unattended) suspension() {
 		probe := event.Object.(*unstructured.Unstructured)
 		runs = append(runs, field(probe, "data", "chart")+" with "+field(probe, "data", "values"))
 	}
-	if got := strings.Join(runs, ", "); got != "v6.2.0 with v6.2.0, v6.3.0 with v6.3.0" {
+	if got := strings.Join(runs, ", "); got != "v6.6.0 with v6.6.0, v7.0.0 with v7.0.0" {
 		u.t.Errorf("the app has run %s", got)
 	}
 }

@@ -28,6 +28,15 @@ func Corpus(t testing.TB, names ...string) string {
 	return Path(t, "corpus", filepath.Join(names...))
 }
 
+// Releases returns the tags of the platform's current releases, the oldest first. Release has the recording of each.
+func Releases() []string { return []string{"v6.6.0", "v7.0.0-rc.2"} }
+
+// Release returns the path of the recording of one of Releases, or of a file or folder in it, as Path does. It has no charts.
+func Release(t testing.TB, tag string, names ...string) string {
+	t.Helper()
+	return Path(t, "corpus-v7", tag, filepath.Join(names...))
+}
+
 // Recordings returns a function for each recording of a platform, which returns the recording's folder.
 // "Platform" is this repository's own recording, and "Corpus" is that of a real platform.
 func Recordings() map[string]func(testing.TB) string {

@@ -256,17 +256,17 @@ rules:
 - id: helm-differs
   severity: warning
   class: notice
-  meaning: a value differs between Helm 3 and Helm 4
+  meaning: Helm 3 and Helm 4 render different objects
   cause: >-
     Reported by `validate --helm=both`. Argo CD renders with Helm 4 from version 3.5 on. Helm 4 drops the nulls of a
     chart's defaults, merges all YAML documents of a file, and adds a missing final newline to a block scalar.
 
 
-    Most dropped nulls change no object. One that is written into a ConfigMap can restart pods, and one that removed a
-    subchart's default brings that default back.
+    A key is reported only if its other value changes an object. A null that is written into a ConfigMap can restart pods, and one
+    that removed a subchart's default brings that default back. Without the chart's templates, each key that differs is reported.
   fix: >-
-    Run `kubectl apl diff --manifests --helm=4` to see which objects change. Set the key in the custom file where it
-    matters, and merge the documents of a file into one.
+    Run `kubectl apl render APP` with `--helm=3` and with `--helm=4` to see how the objects change. Set the key in the custom file, and
+    merge the documents of a file into one.
   example: |-
     replicas: 2
     ---

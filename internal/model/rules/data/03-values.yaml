@@ -149,10 +149,10 @@ rules:
   class: notice
   meaning: the repo does not name the Helm that Argo CD runs
   cause: >-
-    A command that reads no cluster takes the Helm version from `.apl.yaml`, or else uses Helm 3. So `migrate` adds `helm: 4`
-    to its commit if it finds Argo CD 3.5 or later (note). It only warns if the file has another value or uncommitted changes,
-    or if nothing moves.
-  fix: Write the version in `.apl.yaml`, and commit it.
+    A command that reads no cluster takes the Helm version from `.apl.yaml`, or from the Argo CD that comes with the platform's
+    charts, or else uses Helm 4. If that gives Helm 3 and the cluster has Helm 4, `migrate` adds `helm: 4` to its commit (note).
+    It only warns if the file has another value or uncommitted changes, if nothing moves, or if only the cluster has Helm 3.
+  fix: Write the version of Helm or of Argo CD in `.apl.yaml`, and commit it.
   example: |-
     helm: 4
 

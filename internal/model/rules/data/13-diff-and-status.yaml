@@ -320,11 +320,10 @@ rules:
   cause: >-
     Only hooks change, and Argo CD does not compare those. Or no changed file is in the Application's
     `manifest-generate-paths`, so Argo CD can keep its cached manifests. Or the Application has `skip-reconcile`, or
-    the Secret of its cluster has it. Or the version of Argo CD is not known, and from 3.6 on, an object's annotation
-    `ignore-differences` covers the change. In an edit, this is a warning.
+    the Secret of its cluster has it. In an edit, this is a warning.
   fix: >-
     Sync the app. For a file outside of the paths, do a hard refresh first, and add the path. If Argo CD skips the app,
-    remove that annotation. Take a field that is to change out of `ignore-differences`.
+    remove that annotation.
   example: |-
     argocd app get shop --hard-refresh && argocd app sync shop
 

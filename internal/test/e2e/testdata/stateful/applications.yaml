@@ -9,7 +9,7 @@ spec:
   project: default
   destination: {server: "https://kubernetes.default.svc", namespace: cache}
   syncPolicy: {automated: {prune: true, selfHeal: true}, syncOptions: [ServerSideApply=true]}
-  source: {repoURL: SCRATCH/platform, path: chart, targetRevision: v6.2.0, helm: {releaseName: cache, values: "size: 1Gi"}}
+  source: {repoURL: SCRATCH/platform, path: chart, targetRevision: v6.6.0, helm: {releaseName: cache, values: "size: 1Gi"}}
 ---
 apiVersion: argoproj.io/v1alpha1
 kind: Application
@@ -21,7 +21,7 @@ spec:
     automated: {prune: true, selfHeal: true}
     syncOptions: [ServerSideApply=true]
     retry: {limit: 3} # The default of 5 takes minutes.
-  source: {repoURL: SCRATCH/platform, path: chart, targetRevision: v6.2.0, helm: {releaseName: queue, values: "size: 1Gi"}}
+  source: {repoURL: SCRATCH/platform, path: chart, targetRevision: v6.6.0, helm: {releaseName: queue, values: "size: 1Gi"}}
 ---
 apiVersion: argoproj.io/v1alpha1
 kind: Application
