@@ -122,7 +122,7 @@ func TestWebhooks(t *testing.T) {
 func without(t *testing.T, stream []byte, kind string) []byte {
 	t.Helper()
 	var kept []string
-	for _, document := range strings.Split(string(stream), "\n---\n") {
+	for document := range strings.SplitSeq(string(stream), "\n---\n") {
 		if !strings.Contains("\n"+document, "\nkind: "+kind+"\n") {
 			kept = append(kept, document)
 		}

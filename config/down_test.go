@@ -68,10 +68,10 @@ func testDown(t *testing.T, c *testcluster.Cluster) {
 			return err
 		}
 	}
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "apl-webhook-cert"}}
+	secret := &corev1.Secret{Name: "apl-webhook-cert"}
 	configMap := func(namespace, name, label string) func(context.Context) error {
 		return func(ctx context.Context) error {
-			object := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{submission.Label: label}}}
+			object := &corev1.ConfigMap{Name: name, Labels: map[string]string{submission.Label: label}}
 			_, err := c.Client.CoreV1().ConfigMaps(namespace).Create(ctx, object, metav1.CreateOptions{})
 			return err
 		}

@@ -21,7 +21,7 @@ import (
 // repoOf returns a repository that has only some files, and no root Application.
 func repoOf(t *testing.T, files map[string]string) *remoteRepo {
 	t.Helper()
-	r := &remoteRepo{platformRepo: platformRepo{dir: t.TempDir()}, cache: t.TempDir()}
+	r := &remoteRepo{dir: t.TempDir(), cache: t.TempDir()}
 	r.writeAll(t, files)
 	commitAll(t, r.dir)
 	addOrigin(t, r.dir, teamRepoURL)

@@ -205,8 +205,8 @@ func (j fakeJob) start(t *testing.T, c *testcluster.Cluster, created []byte) {
 	}
 	for i, state := range j.states {
 		pod := &corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Name: fmt.Sprint(o.Name, ".", i), Labels: map[string]string{label: o.Name}},
-			Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "wait", Image: "a"}, {Name: "main", Image: "a"}}},
+			Name: fmt.Sprint(o.Name, ".", i), Labels: map[string]string{label: o.Name},
+			Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "wait", Image: "a"}, {Name: "main", Image: "a"}}},
 		}
 		if _, err := c.Client.CoreV1().Pods("ops").Create(t.Context(), pod, metav1.CreateOptions{}); err != nil {
 			t.Error(err)

@@ -59,7 +59,7 @@ func benchChart(b *testing.B, folder string) *chart.Chart {
 // newRemoteBench gives the first apps the named charts, and the others small ones. No two apps have the same package.
 func newRemoteBench(b *testing.B, apps int, first []string) *remoteBench {
 	b.Helper()
-	r := &remoteBench{platformRepo: platformRepo{dir: b.TempDir()}, cache: b.TempDir(), forHelm: platformRepo{dir: b.TempDir()}}
+	r := &remoteBench{dir: b.TempDir(), cache: b.TempDir(), forHelm: platformRepo{dir: b.TempDir()}}
 	for range 11 {
 		r.servers = append(r.servers, chartserver.New(b))
 	}

@@ -26,7 +26,7 @@ type remoteRepo struct {
 
 func newRemoteRepo(t *testing.T, files map[string]string, apps ...remoteApp) *remoteRepo {
 	t.Helper()
-	r := &remoteRepo{platformRepo: platformRepo{dir: t.TempDir()}, cache: t.TempDir()}
+	r := &remoteRepo{dir: t.TempDir(), cache: t.TempDir()}
 	r.write(t, r.path("root.yaml"), teamApplication("root", folderSource("apps")))
 	for _, a := range apps {
 		r.writeAll(t, a.files())

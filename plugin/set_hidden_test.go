@@ -65,7 +65,7 @@ func TestSetLeavesOtherEnvironmentsAlone(t *testing.T) {
 				return
 			}
 			l.maybeBreakOther(named)
-			r := &remoteRepo{platformRepo: platformRepo{dir: t.TempDir()}}
+			r := &remoteRepo{dir: t.TempDir()}
 			r.writeAll(t, l.files)
 			commitAll(t, r.dir)
 			addOrigin(t, r.dir, teamRepoURL)
@@ -153,7 +153,7 @@ func (r *remoteRepo) setTwice(t *testing.T, l *hiddenLayout, named environment, 
 // withFiles returns a copy of the work tree that has some further files, or other texts.
 func (r *remoteRepo) withFiles(t *testing.T, files map[string]string) *remoteRepo {
 	t.Helper()
-	copied := &remoteRepo{platformRepo: platformRepo{dir: t.TempDir()}}
+	copied := &remoteRepo{dir: t.TempDir()}
 	for file := range strings.FieldsSeq(gittest.Repo{Dir: r.dir}.Git(t, "ls-files")) {
 		copied.write(t, copied.path(file), r.read(t, file))
 	}

@@ -100,7 +100,7 @@ func TestEditGoesToOwnFiles(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			r := &remoteRepo{platformRepo: platformRepo{dir: t.TempDir()}, cache: t.TempDir()}
+			r := &remoteRepo{dir: t.TempDir(), cache: t.TempDir()}
 			r.writeAll(t, with(files{"staging.yaml": teamApplication("staging", folderSource("staging"))}, tc.files))
 			for link, target := range tc.links {
 				fixture.Check(t, os.MkdirAll(r.path(path.Dir(link)), 0o755))

@@ -129,7 +129,7 @@ func judge(t *testing.T, c *testcluster.Cluster) func(ts *testscript.TestScript,
 func unjudge(ts *testscript.TestScript, c *testcluster.Cluster) {
 	hooks := c.Client.AdmissionregistrationV1().ValidatingWebhookConfigurations()
 	_ = hooks.Delete(context.Background(), "script", metav1.DeleteOptions{}) // it is gone where a script has called judge twice
-	object := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{GenerateName: "any-", Labels: map[string]string{submission.Label: submission.LabelCustom}}}
+	object := &corev1.ConfigMap{GenerateName: "any-", Labels: map[string]string{submission.Label: submission.LabelCustom}}
 	const patience, pause = time.Minute, 20 * time.Millisecond
 	for end := time.Now().Add(patience); ; time.Sleep(pause) {
 		_, err := c.Client.CoreV1().ConfigMaps("default").Create(context.Background(), object, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})

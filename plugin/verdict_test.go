@@ -247,7 +247,7 @@ func throughController(t *testing.T, changes []objectChange) map[string]observed
 func (s verdictSite) roundOfController(t *testing.T, live []*argocd.Application, charts ...chart.Option) *reconcile.Plan {
 	server := gitserver.Start(t, gitserver.Options{})
 	files := map[string]string{}
-	for _, name := range strings.Fields(s.Git(t, "ls-files")) {
+	for name := range strings.FieldsSeq(s.Git(t, "ls-files")) {
 		files[name] = s.Read(t, name)
 	}
 	server.Commit(t, "Move", files)
@@ -270,7 +270,7 @@ func (s verdictSite) roundOfController(t *testing.T, live []*argocd.Application,
 		},
 	}
 	result, err := move.Reconcile(t.Context(), deps, move.ReconcileRequest{
-		Write: move.Write{Push: true}, Options: reconcile.Options{KeepGoing: true}, SkipArtifacts: true, History: own,
+		Push: true, Options: reconcile.Options{KeepGoing: true}, SkipArtifacts: true, History: own,
 	})
 	if err != nil {
 		t.Fatal(err)

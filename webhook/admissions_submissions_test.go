@@ -32,10 +32,10 @@ const collector = "system:serviceaccount:apl-controller:apl-controller"
 // configMap is what hands in values of an app, with changes.
 func configMap(id, text string, edits ...func(*corev1.ConfigMap)) *corev1.ConfigMap {
 	object := &corev1.ConfigMap{
-		TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"},
-		ObjectMeta: metav1.ObjectMeta{Namespace: submission.Namespace, Labels: map[string]string{submission.Label: submission.LabelCustom},
-			Annotations: map[string]string{submission.AppAnnotation: id}},
-		Data: map[string]string{submission.Key: text},
+		APIVersion: "v1", Kind: "ConfigMap",
+		Namespace: submission.Namespace, Labels: map[string]string{submission.Label: submission.LabelCustom},
+		Annotations: map[string]string{submission.AppAnnotation: id},
+		Data:        map[string]string{submission.Key: text},
 	}
 	for _, e := range edits {
 		e(object)
@@ -92,9 +92,9 @@ func submissionCases(t *testing.T, cluster *testcluster.Cluster) []admissionCase
 		rbacv1.PolicyRule{APIGroups: []string{""}, Resources: []string{"configmaps"}, Verbs: []string{"create", "patch"}})
 	for _, user := range []string{ada, eve} {
 		binding := &rbacv1.RoleBinding{
-			ObjectMeta: metav1.ObjectMeta{Name: user, Namespace: submission.Namespace},
-			RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: "apl-submitter"}, // which ships
-			Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: user}},
+			Name: user, Namespace: submission.Namespace,
+			RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: "apl-submitter"}, // which ships
+			Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: user}},
 		}
 		if _, err := cluster.Client.RbacV1().RoleBindings(submission.Namespace).Create(t.Context(), binding, metav1.CreateOptions{}); err != nil {
 			t.Fatal(err)

@@ -10,7 +10,6 @@ import (
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
@@ -94,7 +93,7 @@ func (k *certReconciler) renew(ctx context.Context, secret *corev1.Secret, now t
 	}
 	if secret == nil {
 		made := &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Namespace: k.options.Namespace, Name: certificateSecret}, Type: corev1.SecretTypeTLS, Data: data,
+			Namespace: k.options.Namespace, Name: certificateSecret, Type: corev1.SecretTypeTLS, Data: data,
 		}
 		err = k.client.Create(ctx, made, client.FieldOwner(fieldOwner))
 	} else {

@@ -70,7 +70,7 @@ func TestHandler(t *testing.T) {
 			var observed []string
 			h := &handler{test.review, ModeEnforce, slog.New(slog.NewJSONHandler(&log, nil)), func() time.Time { return time.Time{} },
 				func(result string, _ time.Duration) { observed = append(observed, result) }}
-			request := ctrladmission.Request{AdmissionRequest: admissionv1.AdmissionRequest{UID: "u1", Object: runtime.RawExtension{Raw: []byte(hidden)}}}
+			request := ctrladmission.Request{UID: "u1", Object: runtime.RawExtension{Raw: []byte(hidden)}}
 			response := h.Handle(t.Context(), request)
 			var code int32
 			if response.Result != nil {
@@ -103,7 +103,7 @@ func TestHandlerProbe(t *testing.T) {
 			var observed string
 			h := &handler{refusal, ModeEnforce, slog.New(slog.DiscardHandler), time.Now, func(result string, _ time.Duration) { observed = result }}
 			raw := []byte(`{"data":{"` + submission.ProbeKey + `":""}}`)
-			response := h.Handle(t.Context(), ctrladmission.Request{AdmissionRequest: admissionv1.AdmissionRequest{DryRun: &test.dry, Object: runtime.RawExtension{Raw: raw}}})
+			response := h.Handle(t.Context(), ctrladmission.Request{DryRun: &test.dry, Object: runtime.RawExtension{Raw: raw}})
 			if response.Allowed || observed != test.result {
 				t.Errorf("%s: allowed %t, observed %q", test.reason, response.Allowed, observed)
 			}

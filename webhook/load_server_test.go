@@ -201,7 +201,7 @@ func reviewOf(id app.ID, text string) []byte {
 		panic(err)
 	}
 	body, err := json.Marshal(admissionv1.AdmissionReview{
-		TypeMeta: metav1.TypeMeta{APIVersion: "admission.k8s.io/v1", Kind: "AdmissionReview"},
+		APIVersion: "admission.k8s.io/v1", Kind: "AdmissionReview",
 		Request: &admissionv1.AdmissionRequest{UID: "load", Operation: admissionv1.Create, Namespace: object.Namespace, Name: object.Name,
 			Kind: metav1.GroupVersionKind{Version: "v1", Kind: "ConfigMap"}, Resource: metav1.GroupVersionResource{Version: "v1", Resource: "configmaps"},
 			Object: k8sruntime.RawExtension{Raw: raw}},

@@ -36,7 +36,7 @@ func TestProvidedCertificate(t *testing.T) {
 		return nil
 	})
 
-	made := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: certificateSecret}, Type: corev1.SecretTypeTLS}
+	made := &corev1.Secret{Name: certificateSecret, Type: corev1.SecretTypeTLS}
 	issuer := newIssuer(r.options.Hosts)
 	renew := func() {
 		t.Helper()

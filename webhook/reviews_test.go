@@ -13,7 +13,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	admissionv1 "k8s.io/api/admission/v1"
 	authenticationv1 "k8s.io/api/authentication/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
@@ -78,7 +77,7 @@ func post(t *testing.T, server *httptest.Server, old, updated map[string]any, dr
 		return text
 	}
 	review := admissionv1.AdmissionReview{
-		TypeMeta: metav1.TypeMeta{APIVersion: admissionv1.SchemeGroupVersion.String(), Kind: "AdmissionReview"},
+		APIVersion: admissionv1.SchemeGroupVersion.String(), Kind: "AdmissionReview",
 		Request: &admissionv1.AdmissionRequest{UID: "u1", Operation: admissionv1.Update, DryRun: &dry, Object: runtime.RawExtension{Raw: raw(updated)},
 			OldObject: runtime.RawExtension{Raw: raw(old)}, UserInfo: authenticationv1.UserInfo{Username: "system:serviceaccount:argocd:argocd-applicationset-controller"}},
 	}

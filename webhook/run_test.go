@@ -44,11 +44,9 @@ func publish(t *testing.T) *corev1.ConfigMap {
 // submit hands in values for the wiki, without keeping them.
 func submit(cluster *testcluster.Cluster, text string) error {
 	object := &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{
-			Name: "wiki", Namespace: submission.Namespace, Labels: map[string]string{submission.Label: submission.LabelCustom},
-			Annotations: map[string]string{submission.AppAnnotation: "docs/wiki"},
-		},
-		Data: map[string]string{submission.Key: text},
+		Name: "wiki", Namespace: submission.Namespace, Labels: map[string]string{submission.Label: submission.LabelCustom},
+		Annotations: map[string]string{submission.AppAnnotation: "docs/wiki"},
+		Data:        map[string]string{submission.Key: text},
 	}
 	_, err := cluster.Client.CoreV1().ConfigMaps(submission.Namespace).Create(context.Background(), object, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
 	return err

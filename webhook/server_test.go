@@ -145,7 +145,7 @@ func account(cluster *testcluster.Cluster) *rest.Config {
 // ask has the API server ask the webhook, without changing anything. The error is nil when the webhook was asked and has allowed it.
 func ask(ctx context.Context, cluster *testcluster.Cluster) error {
 	object := &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Name: "asked", Namespace: submission.Namespace, Labels: map[string]string{submission.Label: submission.LabelCustom}},
+		Name: "asked", Namespace: submission.Namespace, Labels: map[string]string{submission.Label: submission.LabelCustom},
 	}
 	_, err := cluster.Client.CoreV1().ConfigMaps(submission.Namespace).Create(ctx, object, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
 	return err

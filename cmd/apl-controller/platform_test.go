@@ -167,7 +167,7 @@ func (p platform) operatorRound(comment string) {
 func (p platform) setSecret() {
 	p.t.Helper()
 	secrets := p.cluster.Client.CoreV1().Secrets("apl-secrets")
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "apl-git-config"}, Data: p.git.Secret()}
+	secret := &corev1.Secret{Name: "apl-git-config", Data: p.git.Secret()}
 	if _, err := secrets.Update(p.t.Context(), secret, metav1.UpdateOptions{}); err != nil {
 		_, err = secrets.Create(p.t.Context(), secret, metav1.CreateOptions{})
 		check(p.t, err)

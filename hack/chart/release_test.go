@@ -48,7 +48,7 @@ func (r release) helm(args ...string) {
 
 func (r release) createSecret(namespace, name string) {
 	r.t.Helper()
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name}}
+	secret := &corev1.Secret{Name: name}
 	if _, err := r.Client.CoreV1().Secrets(namespace).Create(r.t.Context(), secret, metav1.CreateOptions{}); err != nil {
 		r.t.Fatal(err)
 	}

@@ -110,7 +110,7 @@ func (s *subject) name() string {
 }
 
 func errorAt(at values.Path, rule, message string, next finding.Advice) placed {
-	return placed{at: at, Finding: finding.Finding{Rule: rule, Severity: finding.Error, Message: message, Next: next}}
+	return placed{at: at, Rule: rule, Severity: finding.Error, Message: message, Next: next}
 }
 
 // shape returns a list with one error of the rule application-shape.

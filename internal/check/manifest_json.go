@@ -22,8 +22,7 @@ func (m *manifestReader) json() bool {
 	var first json.RawMessage
 	if err := decoder.Decode(&first); err != nil {
 		at := len(text)
-		var syntax *json.SyntaxError
-		if errors.As(err, &syntax) {
+		if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
 			at = max(int(syntax.Offset)-1, 0)
 		}
 		m.fault(RuleManifest, finding.Error, positionAt(m.text, mark+at), "invalid JSON: "+err.Error(), "fix it, or rename it to .yaml")

@@ -86,8 +86,7 @@ func (r *run) settingsDocument(file string) (*values.Document, []finding.Finding
 		return nil, cannotRead(RuleSettings, file, err)
 	}
 	doc, err := values.Parse(file, text)
-	var at *values.Error
-	if errors.As(err, &at) {
+	if at, ok := errors.AsType[*values.Error](err); ok {
 		f := position{at.Line, at.Column}.finding(RuleSettings, finding.Error, file, forPlatform(at.Message), "fix the YAML")
 		return nil, []finding.Finding{f}
 	}

@@ -44,7 +44,7 @@ func manyApps(tb testing.TB, times int) *many {
 	if err := json.Unmarshal(data, &releases); err != nil {
 		tb.Fatal(err)
 	}
-	m := &many{dir: dir, repo: repo{files: map[string]string{}}}
+	m := &many{dir: dir, files: map[string]string{}}
 	for _, r := range releases {
 		name := strings.TrimPrefix(r.Chart, "../")
 		text, err := os.ReadFile(filepath.Join(dir, "managed", r.Namespace+"-"+r.Name+".yaml"))

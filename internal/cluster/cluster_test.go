@@ -269,11 +269,9 @@ func testEverywhere(t *testing.T, c *testcluster.Cluster) {
 // stored returns a Secret as Helm stores a release.
 func stored(name string, revision int, status string, payload []byte) *corev1.Secret {
 	secret := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: "web", Name: fmt.Sprintf("sh.helm.release.v1.%s.v%d", name, revision),
-			Labels: map[string]string{"owner": "helm", "name": name, "status": status, "version": fmt.Sprint(revision)},
-		},
-		Type: "helm.sh/release.v1",
+		Namespace: "web", Name: fmt.Sprintf("sh.helm.release.v1.%s.v%d", name, revision),
+		Labels: map[string]string{"owner": "helm", "name": name, "status": status, "version": fmt.Sprint(revision)},
+		Type:   "helm.sh/release.v1",
 	}
 	if payload != nil {
 		secret.Data = map[string][]byte{"release": payload}
@@ -392,7 +390,7 @@ func testFacts(t *testing.T, c *testcluster.Cluster) {
 	create(t, c, "argocd", "argocd-server", "registry.example.test:5000/argoproj/argocd:v3.2.11@sha256:"+strings.Repeat("0", 64), 1)
 	c.Namespace(t, "apl-operator")
 	create(t, c, "apl-operator", "apl-operator", "example.test/operator:v1", 0)
-	config := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "argocd-cm"}, Data: map[string]string{
+	config := &corev1.ConfigMap{Name: "argocd-cm", Data: map[string]string{
 		"application.resourceTrackingMethod": "label", "application.instanceLabelKey": "example.test/instance", "installationID": "one",
 		"repositories": "- url: https://user:hunter2@git.example.test/old.git\n",
 	}}
@@ -401,7 +399,7 @@ func testFacts(t *testing.T, c *testcluster.Cluster) {
 	}
 	for name, kind := range map[string]string{"repo": "repository", "creds": "repo-creds", "other": "cluster"} {
 		secret := &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{"argocd.argoproj.io/secret-type": kind}},
+			Name: name, Labels: map[string]string{"argocd.argoproj.io/secret-type": kind},
 			StringData: map[string]string{"url": "https://user:hunter2@git.example.test/" + name + ".git", "password": "hunter2"},
 		}
 		if _, err := c.Client.CoreV1().Secrets("argocd").Create(ctx, secret, metav1.CreateOptions{}); err != nil {
@@ -439,7 +437,7 @@ func create(t *testing.T, c *testcluster.Cluster, namespace, name, image string,
 	t.Helper()
 	labels := map[string]string{"app.kubernetes.io/name": name}
 	_, err := c.Client.AppsV1().Deployments(namespace).Create(t.Context(), &appsv1.Deployment{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Labels: labels},
+		Name: name, Labels: labels,
 		Spec: appsv1.DeploymentSpec{
 			Replicas: &replicas,
 			Selector: &metav1.LabelSelector{MatchLabels: labels},

@@ -112,8 +112,7 @@ func (c *Client) explain(ctx context.Context, what call, err error) error {
 
 // rootCause unwraps a *url.Error, whose method and URL would be redundant in the message.
 func rootCause(err error) error {
-	var transport *url.Error
-	if errors.As(err, &transport) {
+	if transport, ok := errors.AsType[*url.Error](err); ok {
 		return transport.Err
 	}
 	return err

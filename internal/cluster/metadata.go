@@ -133,8 +133,8 @@ func statusBody(err error) []byte {
 
 func metadataOf(group, kindName string, found *metav1.PartialObjectMetadata) Metadata {
 	return Metadata{
-		ObjectRef: argocd.ObjectRef{Group: group, Kind: kindName, Namespace: found.Namespace, Name: found.Name},
-		UID:       string(found.UID), Labels: found.Labels, Annotations: found.Annotations,
+		Group: group, Kind: kindName, Namespace: found.Namespace, Name: found.Name,
+		UID: string(found.UID), Labels: found.Labels, Annotations: found.Annotations,
 		Owned: len(found.OwnerReferences) > 0, Deleting: found.DeletionTimestamp != nil,
 	}
 }

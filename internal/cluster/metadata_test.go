@@ -4,6 +4,7 @@ package cluster_test
 
 import (
 	"errors"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -24,9 +25,7 @@ import (
 func made(apiVersion, kind, namespace, name string, more map[string]any) *unstructured.Unstructured {
 	object := &unstructured.Unstructured{Object: map[string]any{"apiVersion": apiVersion, "kind": kind, "metadata": map[string]any{"name": name}}}
 	object.SetNamespace(namespace)
-	for key, value := range more {
-		object.Object[key] = value
-	}
+	maps.Copy(object.Object, more)
 	return object
 }
 

@@ -38,8 +38,8 @@ func testProjects(t *testing.T, c *testcluster.Cluster) {
 		t.Errorf("without argocd-cm projects inherit nothing: %v (-want +got)\n%s", err, diff)
 	}
 	config := &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Name: "argocd-cm"},
-		Data:       map[string]string{"globalProjects": "- projectName: base\n  labelSelector: {matchLabels: {a: b}}\n"},
+		Name: "argocd-cm",
+		Data: map[string]string{"globalProjects": "- projectName: base\n  labelSelector: {matchLabels: {a: b}}\n"},
 	}
 	if _, err := c.Client.CoreV1().ConfigMaps(namespace).Create(t.Context(), config, metav1.CreateOptions{}); err != nil {
 		t.Fatal(err)

@@ -8,7 +8,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/clientcmd"
 
@@ -24,8 +23,8 @@ func testApplyConfigMap(t *testing.T, server *testcluster.Cluster) {
 	}
 	ctx, own := t.Context(), cluster.WriteOptions{Manager: "kubectl-apl"}
 	object := func(value, version string) *corev1.ConfigMap {
-		return &corev1.ConfigMap{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"},
-			ObjectMeta: metav1.ObjectMeta{Namespace: "argocd", Name: "one", ResourceVersion: version}, Data: map[string]string{"a": value}}
+		return &corev1.ConfigMap{APIVersion: "v1", Kind: "ConfigMap",
+			Namespace: "argocd", Name: "one", ResourceVersion: version, Data: map[string]string{"a": value}}
 	}
 	if _, err := client.ConfigMap(ctx, "argocd", "one"); !errors.Is(err, cluster.ErrNotFound) {
 		t.Errorf("there is none yet: %v", err)

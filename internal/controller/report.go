@@ -142,7 +142,7 @@ func (c *controller) event(ctx context.Context, name, kind, reason, message stri
 	}
 	now := metav1.NewTime(c.Now())
 	err := c.api.Create(ctx, &corev1.Event{
-		ObjectMeta: metav1.ObjectMeta{Namespace: argocd.Namespace, GenerateName: name + "-"},
+		Namespace: argocd.Namespace, GenerateName: name + "-",
 		InvolvedObject: corev1.ObjectReference{
 			APIVersion: "argoproj.io/v1alpha1", Kind: "Application", Namespace: argocd.Namespace, Name: name, UID: types.UID(a.UID()),
 		},

@@ -30,7 +30,7 @@ func leave(t *testing.T, dir string) (exists func() bool) {
 
 func TestChartsExpire(t *testing.T) {
 	now := time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
-	c := &controller{Options: Options{WorkDir: t.TempDir(), Timing: Timing{Now: func() time.Time { return now }}}}
+	c := &controller{WorkDir: t.TempDir(), Now: func() time.Time { return now }}
 	for _, step := range []struct {
 		reason string
 		after  time.Duration
@@ -52,7 +52,7 @@ func TestChartsExpire(t *testing.T) {
 func TestFullWorkDirIsFreed(t *testing.T) {
 	server := gitserver.Start(t, gitserver.Options{})
 	server.Commit(t, "Start", map[string]string{"a": "1"})
-	c := &controller{Options: Options{WorkDir: t.TempDir(), Timing: DefaultTiming(time.Now)}}
+	c := &controller{WorkDir: t.TempDir(), Timing: DefaultTiming(time.Now)}
 	c.clone = clone.New(c.cloneDir(), c.Now)
 	sync := func() {
 		t.Helper()

@@ -45,7 +45,7 @@ func (m *Masker) AddTexts(texts secret.Texts) {
 
 // Without returns a Masker that lacks the detected texts for which drop is true, and returns those texts too.
 func (m *Masker) Without(drop func(text string) bool) (_ *Masker, dropped []string) {
-	other := &Masker{Secrets: Secrets{Paths: m.Paths}, Contents: m.Contents, detector: m.detector}
+	other := &Masker{Paths: m.Paths, Contents: m.Contents, detector: m.detector}
 	var kept secret.Texts
 	for _, text := range m.texts {
 		if drop(text) {

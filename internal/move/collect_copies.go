@@ -11,7 +11,6 @@ import (
 	"unicode/utf8"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
@@ -137,10 +136,8 @@ func (r *run) copies(ctx context.Context) (map[string]*corev1.ConfigMap, error) 
 		}
 		name := copyName(file.ID)
 		copies[name] = &corev1.ConfigMap{
-			TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"},
-			ObjectMeta: metav1.ObjectMeta{
-				Namespace: submission.Namespace, Name: name, Labels: map[string]string{submission.Label: copyLabel},
-			},
+			APIVersion: "v1", Kind: "ConfigMap",
+			Namespace: submission.Namespace, Name: name, Labels: map[string]string{submission.Label: copyLabel},
 			Data: data,
 		}
 	}

@@ -148,7 +148,7 @@ func (c *collector) testSubmissions(t *testing.T) {
 		"file://"+filepath.ToSlash(c.dir)+"/charts"))
 	c.server.Load(t, "test", c.dir+"/app.yaml")
 	good := (&submission.Submission{App: app.ID{Namespace: "shop", Release: "web"}, Text: "replicas: 2\n"}).ConfigMap()
-	malformed := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "by-hand", Labels: good.Labels}, Data: map[string]string{"a": "b"}}
+	malformed := &corev1.ConfigMap{Name: "by-hand", Labels: good.Labels, Data: map[string]string{"a": "b"}}
 	configMaps := c.server.Client.CoreV1().ConfigMaps(submission.Namespace)
 	for _, object := range []*corev1.ConfigMap{good, malformed} {
 		if _, err := configMaps.Create(t.Context(), object, metav1.CreateOptions{}); err != nil {
@@ -208,7 +208,7 @@ func (c *collector) testManyApps(t *testing.T) {
 func (c *collector) testQuota(t *testing.T) {
 	full := corev1.ResourceList{"count/configmaps": resource.MustParse("1")}
 	quotas := c.server.Client.CoreV1().ResourceQuotas(submission.Namespace)
-	quota, err := quotas.Create(t.Context(), &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Name: "full"}, Spec: corev1.ResourceQuotaSpec{Hard: full}}, metav1.CreateOptions{})
+	quota, err := quotas.Create(t.Context(), &corev1.ResourceQuota{Name: "full", Spec: corev1.ResourceQuotaSpec{Hard: full}}, metav1.CreateOptions{})
 	if err == nil {
 		quota.Status = corev1.ResourceQuotaStatus{Hard: full, Used: full} // no controller runs here
 		_, err = quotas.UpdateStatus(t.Context(), quota, metav1.UpdateOptions{})

@@ -77,7 +77,7 @@ func (s *site) install(settings files) {
 	s.server.Commit(s, "Install", start)
 	s.sync()
 	result, err := move.Migrate(s.Context(), s.deps, move.MigrateRequest{
-		Write:   move.Write{Push: true},
+		Push:    true,
 		Options: migrate.Options{ValuesRepoURL: "https://git.example.test/values.git", ValuesRevision: "main", WithArtifacts: true},
 	})
 	if err != nil || result.Status != move.Committed {
@@ -183,7 +183,7 @@ func (s *site) sync() {
 }
 
 func (s *site) request() move.ReconcileRequest {
-	return move.ReconcileRequest{Write: move.Write{Push: true}, Options: reconcile.Options{KeepGoing: true}, SkipArtifacts: true, History: s.clone}
+	return move.ReconcileRequest{Push: true, Options: reconcile.Options{KeepGoing: true}, SkipArtifacts: true, History: s.clone}
 }
 
 func (s *site) run(request move.ReconcileRequest) move.ReconcileResult {

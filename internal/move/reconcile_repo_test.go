@@ -80,11 +80,11 @@ func TestCommandCommitsAMoveThatItLeftInTheWorkTree(t *testing.T) {
 	s := newSite(t, nil, files{"web": "a: 1", "db": "a: 1"})
 	s.root = argocd.ValuesRepo{URL: newRepo, Revision: "main"}
 	s.apps["web"].revision = "v2.0.0"
-	if result := s.run(move.ReconcileRequest{Write: move.Write{DryRun: true}, RootApp: "another"}); result.Files != 1 {
+	if result := s.run(move.ReconcileRequest{DryRun: true, RootApp: "another"}); result.Files != 1 {
 		t.Errorf("%d files change, although that root app does not exist", result.Files)
 	}
-	s.run(move.ReconcileRequest{Write: move.Write{NoCommit: true}})
-	result, err := move.Reconcile(t.Context(), s.deps, move.ReconcileRequest{Write: move.Write{Push: true}})
+	s.run(move.ReconcileRequest{NoCommit: true})
+	result, err := move.Reconcile(t.Context(), s.deps, move.ReconcileRequest{Push: true})
 	if err != nil || result.Files != 2 || !strings.Contains(s.server.File(t, webFile), newRepo) {
 		t.Fatalf("%v: %+v", err, result.Plan)
 	}

@@ -50,7 +50,7 @@ func TestRawValues(t *testing.T) {
 		"the command lets a change and a removal take effect": func(s *site) {
 			console(s, "{a: 2}")
 			operator(s, "{a: 2, c: 1}")
-			s.run(move.ReconcileRequest{Write: move.Write{Push: true}})
+			s.run(move.ReconcileRequest{Push: true})
 			s.wantValues(customFile, "{}")
 			s.round("same")
 		},
@@ -299,8 +299,8 @@ func TestCommandFollowsOtherFields(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, nil, files{"web": "a: 1"})
 	s.apps["web"].spec = "project: platform"
-	s.run(move.ReconcileRequest{Write: move.Write{NoCommit: true}})
-	result, err := move.Reconcile(t.Context(), s.deps, move.ReconcileRequest{Write: move.Write{Push: true}})
+	s.run(move.ReconcileRequest{NoCommit: true})
+	result, err := move.Reconcile(t.Context(), s.deps, move.ReconcileRequest{Push: true})
 	if got := s.server.File(t, webFile); err != nil || !strings.Contains(got, "project: platform") {
 		t.Errorf("%v, %s: the file is\n%s", err, result.Status, got)
 	}

@@ -46,7 +46,7 @@ func TestOneBadFileHoldsOneApp(t *testing.T) {
 			s.server.Commit(t, "Break", tc.added)
 			s.apps["web"].values = "a: 2"
 			s.apps["db"].values = "a: 2"
-			if result := s.run(move.ReconcileRequest{Write: move.Write{DryRun: true}}); tc.want == unreadable && result.Status != move.Held {
+			if result := s.run(move.ReconcileRequest{DryRun: true}); tc.want == unreadable && result.Status != move.Held {
 				t.Errorf("without --keep-going, the run is %s", result.Status)
 			}
 			if result := s.round(tc.want); appOf(result, "db").Action != reconcile.Update || result.Pushed == nil {

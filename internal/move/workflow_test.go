@@ -48,7 +48,7 @@ func newPlatform(t *testing.T) *platform {
 		p.git(".", "clone", "--template=", "remote", "clone")
 	})
 	result, err := move.Migrate(t.Context(), p.deps(), move.MigrateRequest{
-		Write:   move.Write{Push: true},
+		Push:    true,
 		Options: migrate.Options{ValuesRepoURL: "https://git.example.test/values.git", ValuesRevision: "main"},
 	})
 	if err != nil || result.Status != move.Committed || result.Pushed == nil {
@@ -114,7 +114,7 @@ func (p *platform) push(name, text string) string {
 
 func TestReconcileAgainInOneProcess(t *testing.T) {
 	p := newPlatform(t)
-	deps, request := p.deps(), move.ReconcileRequest{Write: move.Write{Push: true}}
+	deps, request := p.deps(), move.ReconcileRequest{Push: true}
 	reconcile := func(want move.Status) move.ReconcileResult {
 		t.Helper()
 		result, err := move.Reconcile(t.Context(), deps, request)

@@ -52,7 +52,7 @@ func (s *loading) chartInput() *ChartInput {
 		in.Slots = append(in.Slots, Slot{File: file})
 	}
 	for _, skipped := range slices.Backward(s.skippedFiles) {
-		in.Slots = slices.Insert(in.Slots, skipped.after, Slot{File: File{Name: skipped.name}, IsMissing: true})
+		in.Slots = slices.Insert(in.Slots, skipped.after, Slot{Name: skipped.name, IsMissing: true})
 	}
 	in.Slots = append(in.Slots, Slot{IsInline: true})
 	in.Layers = func() ([]Layer, error) {

@@ -171,7 +171,7 @@ func (s *loading) newRelease(files Chart, major helmversion.Major) (*Release, er
 	if err != nil {
 		return nil, err
 	}
-	release := &Release{Input: helmtemplate.Input{Chart: loaded}, Inexact: files.Inexact, Warnings: []string{warning}}
+	release := &Release{Chart: loaded, Inexact: files.Inexact, Warnings: []string{warning}}
 	release.Layers, release.Values, err = s.layers(major)
 	if err != nil {
 		return nil, err

@@ -18,7 +18,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
-	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
 )
 
@@ -76,7 +75,7 @@ func (w *kustomizeWalk) followCharts(ctx context.Context, k *kustomization) {
 	w.result.generated[path.Join(dir, chartsFolder, chartMarker)] = w.loader.markCharts
 	w.result.snapshot.Kustomizations[path.Join(dir, chartsFolder)] = output
 	w.result.snapshot.Kustomizations[dir] = &types.Kustomization{
-		TypeMeta:  types.TypeMeta{APIVersion: types.ComponentVersion, Kind: types.ComponentKind},
+		APIVersion: types.ComponentVersion, Kind: types.ComponentKind,
 		Resources: []string{"./" + chartsFolder},
 	}
 	k.Components = slices.Insert(k.Components, 0, k.relative(dir))
@@ -219,7 +218,7 @@ func (c *inflatedChart) release(major helmversion.Major) (*Release, error) {
 	if err != nil {
 		return nil, err
 	}
-	release := &Release{Input: helmtemplate.Input{Chart: loaded, Rendering: rendering}, Values: rendering.Values}
+	release := &Release{Chart: loaded, Rendering: rendering, Values: rendering.Values}
 	c.source.prepare(c.files, release)
 	return release, nil
 }

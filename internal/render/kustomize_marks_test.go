@@ -31,7 +31,7 @@ func (b *recordingBuilder) Build(ctx context.Context, snapshot kustomize.Snapsho
 // patchedSource returns a source with the ConfigMap a, whose name gets a hash, and the Pod b.
 func patchedSource(builder KustomizeBuilder, patches []types.Patch, files map[string][]byte) *kustomizeSource {
 	const pod = "{apiVersion: v1, kind: Pod, metadata: {name: b}}"
-	generator := types.GeneratorArgs{Name: "a", KvPairSources: types.KvPairSources{LiteralSources: []string{"v=one"}}}
+	generator := types.GeneratorArgs{Name: "a", LiteralSources: []string{"v=one"}}
 	own := &types.Kustomization{Resources: []string{"./b.yaml"}, ConfigMapGenerator: []types.ConfigMapArgs{{GeneratorArgs: generator}}, Patches: patches}
 	snapshot := kustomize.Snapshot{Kustomizations: map[string]*types.Kustomization{"/repo": own}, Files: map[string][]byte{"/repo/b.yaml": []byte(pod)}}
 	maps.Copy(snapshot.Files, files)

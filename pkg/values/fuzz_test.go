@@ -27,8 +27,7 @@ func FuzzParse(f *testing.F) {
 		}
 		doc, err := Parse("v", data)
 		if err != nil {
-			var at *Error
-			if !errors.As(err, &at) {
+			if _, ok := errors.AsType[*Error](err); !ok {
 				t.Fatalf("the error is a %T, not an *Error", err)
 			}
 			return

@@ -155,8 +155,7 @@ func TestParseRefuses(t *testing.T) {
 			if diff := cmp.Diff(tc.want, err.Error()); diff != "" {
 				t.Errorf("%s (-want +got):\n%s", tc.reason, diff)
 			}
-			var at *Error
-			if !errors.As(err, &at) {
+			if _, ok := errors.AsType[*Error](err); !ok {
 				t.Errorf("the error is a %T, not an *Error", err)
 			}
 		})

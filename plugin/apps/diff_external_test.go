@@ -23,7 +23,7 @@ func TestExternalInterrupted(t *testing.T) {
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	started := &onWrite{do: cancel}
-	o := &diffOptions{Command: cli.Command{Streams: cli.Streams{Out: started, ErrOut: &bytes.Buffer{}}}}
+	o := &diffOptions{Streams: cli.Streams{Out: started, ErrOut: &bytes.Buffer{}}}
 	_, err := o.external(ctx, program, []compare.Text{{Name: "docs/wiki", File: "docs.wiki", Repo: "a: 1\n"}})
 	if !errors.Is(err, context.Canceled) {
 		t.Errorf("got %v, want an interrupt", err)

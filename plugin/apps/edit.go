@@ -31,7 +31,7 @@ type editOptions struct {
 
 // NewCmdEdit returns the command kubectl apl edit.
 func NewCmdEdit(streams cli.Streams, env cli.Env, connection *cli.Connection) *cobra.Command {
-	o := &editOptions{valuesOptions: valuesOptions{repoOptions: repoOptions{Command: cli.NewCommand(streams, env, connection)}, apply: true, asksToPush: true}}
+	o := &editOptions{Command: cli.NewCommand(streams, env, connection), apply: true, asksToPush: true}
 	f := o.Define(o.run, &cobra.Command{
 		Use: `edit KIND/NAME [-m REASON] [--push [--wait]]
   kubectl apl edit APP [--path PATH] [-m REASON] [--push [--wait]]`,

@@ -28,7 +28,7 @@ type getOptions struct {
 
 // NewCmdGet returns the command kubectl apl get.
 func NewCmdGet(streams cli.Streams, env cli.Env) *cobra.Command {
-	o := &getOptions{repoOptions: repoOptions{Command: cli.NewCommand(streams, env, nil)}}
+	o := &getOptions{Command: cli.NewCommand(streams, env, nil)}
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "get [APP...] [--overrides | --images | --workloads] [-o FORMAT]",
 		Short: "List the apps of a repository, or show one",

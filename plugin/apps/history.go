@@ -27,7 +27,7 @@ type historyOptions struct {
 
 // NewCmdHistory returns the command kubectl apl history.
 func NewCmdHistory(streams cli.Streams, env cli.Env) *cobra.Command {
-	o := &historyOptions{repoOptions: repoOptions{Command: cli.NewCommand(streams, env, nil)}}
+	o := &historyOptions{Command: cli.NewCommand(streams, env, nil)}
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "history [APP] [--limit N] [--path KEY]",
 		Short: "List the commits that changed an app, and the way back",

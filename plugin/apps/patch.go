@@ -22,7 +22,7 @@ type patchOptions struct {
 
 // NewCmdPatch returns the command kubectl apl patch.
 func NewCmdPatch(streams cli.Streams, env cli.Env, connection *cli.Connection) *cobra.Command {
-	o := &patchOptions{valuesOptions: valuesOptions{repoOptions: repoOptions{Command: cli.NewCommand(streams, env, connection)}}}
+	o := &patchOptions{Command: cli.NewCommand(streams, env, connection)}
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "patch KIND/NAME (-p PATCH | --patch-file FILE) [--type TYPE]",
 		Short: "Set any field of an object, as kubectl patch does",

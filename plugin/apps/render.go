@@ -28,7 +28,7 @@ type renderOptions struct {
 
 // NewCmdRender returns the command kubectl apl render.
 func NewCmdRender(streams cli.Streams, env cli.Env, connection *cli.Connection) *cobra.Command {
-	o := &renderOptions{diffOptions: diffOptions{Command: cli.NewCommand(streams, env, connection)}}
+	o := &renderOptions{Command: cli.NewCommand(streams, env, connection)}
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "render [APP...] [KIND/NAME] [--show-secrets] [--output-dir DIR]",
 		Short: "Print the objects of apps as YAML",

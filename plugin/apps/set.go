@@ -42,7 +42,7 @@ or --all.`
 
 // newCmdSetField returns one subcommand of kubectl apl set, such as "set resources" or "set replicas".
 func newCmdSetField(subcommand workload.Subcommand, c cli.Command) *cobra.Command {
-	o := &setOptions{valuesOptions: valuesOptions{repoOptions: repoOptions{Command: c}}, subcommand: subcommand}
+	o := &setOptions{Command: c, subcommand: subcommand}
 	f := o.Define(o.run, &cobra.Command{
 		Use:               subcommand.Name + " TARGET... " + subcommand.Arguments,
 		Short:             subcommand.Short,

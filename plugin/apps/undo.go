@@ -27,7 +27,7 @@ type undoOptions struct {
 
 // NewCmdUndo returns the command kubectl apl undo.
 func NewCmdUndo(streams cli.Streams, env cli.Env, connection *cli.Connection) *cobra.Command {
-	o := &undoOptions{valuesOptions: valuesOptions{repoOptions: repoOptions{Command: cli.NewCommand(streams, env, connection)}}}
+	o := &undoOptions{Command: cli.NewCommand(streams, env, connection)}
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "undo [APP...] [--commit ID] [--write | --push [--wait]]",
 		Short: "Take back the last change of overrides",

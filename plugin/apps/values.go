@@ -54,7 +54,7 @@ type valuesOptions struct {
 
 // NewCmdValues returns the command kubectl apl values.
 func NewCmdValues(streams cli.Streams, env cli.Env, connection *cli.Connection) *cobra.Command {
-	o := &valuesOptions{repoOptions: repoOptions{Command: cli.NewCommand(streams, env, connection)}}
+	o := &valuesOptions{Command: cli.NewCommand(streams, env, connection)}
 	f := o.Define(o.run, &cobra.Command{
 		Use: `values APP [--path PATH] [--blame]
   kubectl apl values [APP...] --search TEXT

@@ -120,7 +120,7 @@ func (o *artifactsOptions) readStreams(ctx context.Context) (out []publish.Sourc
 				"To prune all files of the release, pass an empty line", name)
 		}
 		some = some || len(read.Objects)+len(read.Problems) > 0
-		out = append(out, publish.Source{Source: artifact.Source{Release: o.release, Name: name, Stream: read}})
+		out = append(out, publish.Source{Release: o.release, Name: name, Stream: read})
 		return nil
 	})
 	if err == nil && out != nil && !some && !prune {

@@ -125,8 +125,8 @@ func (o *runOptions) operation(instance string, command []string) (*ops.Operatio
 		parameters["activeDeadlineSeconds"] = int64(math.Ceil(o.timeout.Seconds()))
 	}
 	operation := &ops.Operation{
-		TypeMeta:   metav1.TypeMeta{APIVersion: ops.APIVersion, Kind: ops.Kind},
-		ObjectMeta: metav1.ObjectMeta{GenerateName: instance + "-", Namespace: o.namespace()},
+		APIVersion: ops.APIVersion, Kind: ops.Kind,
+		GenerateName: instance + "-", Namespace: o.namespace(),
 		Spec: ops.Spec{
 			TargetRef: ops.TargetRef{APIVersion: apps.APIVersion, Kind: apps.Kind, Name: instance},
 			Type:      ops.RunCommand, Engine: "job", Parameters: &runtime.RawExtension{Raw: []byte(phrase.JSON(parameters))},

@@ -51,7 +51,7 @@ func (a App) newSearch(ctx context.Context) renderSearch {
 		}
 		return cured
 	}
-	return renderSearch{App: a, bisection: bisection{without: without, isOver: func() bool { return ctx.Err() != nil }}, stop: stop}
+	return renderSearch{App: a, without: without, isOver: func() bool { return ctx.Err() != nil }, stop: stop}
 }
 
 func (s renderSearch) culprit(keys []values.Path) values.Path {

@@ -15,7 +15,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
-	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/proof"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -93,7 +92,7 @@ func (c *Manifests) app(ctx context.Context, repo inventory.App, application *ar
 	o.masker = sync.OnceValue(func() *mask.Masker {
 		m := mask.New(c.Detector)
 		m.AddTexts(o.texts)
-		m.Contents = secretContents(ctx, proof.Side{Input: helmtemplate.Input{Chart: loaded, Rendering: rendering}}, liveValues)
+		m.Contents = secretContents(ctx, proof.Side{Chart: loaded, Rendering: rendering}, liveValues)
 		return m
 	})
 	err = o.app(ctx, &out, r, rendered)

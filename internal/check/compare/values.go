@@ -158,11 +158,9 @@ func (r *appReader) inline(ctx context.Context, application *argocd.Application)
 	doc, err := live.Reader{
 		Application: application, ID: r.id, Add: r.addLive, File: places.File, Releases: r.Releases, Helm: r.Helm,
 	}.Values(ctx)
-	var unreadable live.UnreadableError
-	if errors.As(err, &unreadable) {
+	if _, ok := errors.AsType[live.UnreadableError](err); ok {
 		f := finding.Finding{Rule: "values-parse", Severity: finding.Error, Message: err.Error(), Next: "fix the live values"}
-		var at *values.Error
-		if errors.As(err, &at) {
+		if at, ok := errors.AsType[*values.Error](err); ok {
 			f.File, f.Line, f.Column, f.Message = at.Name, at.Line, at.Column, at.Message
 		}
 		r.add(f)

@@ -61,8 +61,7 @@ func (u *appCheck) read() bool {
 		into **values.Document
 	}{{u.app.Managed, &u.managed}, {u.app.Custom, &u.custom}} {
 		doc, err := valuesinput.For(u.in.New.Chart.Helm()).Parse(layer.file.Path, layer.file.Data)
-		var placed *values.Error
-		if errors.As(err, &placed) {
+		if placed, ok := errors.AsType[*values.Error](err); ok {
 			u.add(finding.Finding{Rule: "values-parse", Severity: finding.Error, File: layer.file.Path, Line: placed.Line, Column: placed.Column,
 				Message: placed.Message, Next: "fix the file"})
 		}

@@ -60,8 +60,7 @@ func (f *chartInterface) compile(ctx context.Context, cache *schema.Cache, part 
 func (f *chartInterface) unusable(name string, err error) finding.Finding {
 	out := finding.Finding{Rule: "schema-unusable", Severity: finding.Error, File: f.source.Origin,
 		Message: "the values.schema.json of " + name + " cannot be used"}
-	var e *schema.Error
-	if errors.As(err, &e) {
+	if e, ok := errors.AsType[*schema.Error](err); ok {
 		out.Path, out.Message, out.Next = e.Place, out.Message+": "+e.Message, e.Next
 	}
 	return out

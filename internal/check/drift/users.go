@@ -72,8 +72,7 @@ func readApplication(repo inventory.Repo, file string) ([]*argocd.Application, *
 	if err == nil {
 		return out, nil
 	}
-	var placed *values.Error
-	if errors.As(err, &placed) {
+	if placed, ok := errors.AsType[*values.Error](err); ok {
 		bad.Line, bad.Column = placed.Line, placed.Column
 		bad.Message += ": " + placed.Message
 	}

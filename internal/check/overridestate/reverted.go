@@ -66,7 +66,7 @@ func (a App) NewlyReverted(before App, settings *config.Config, detector *secret
 		check(Override{Leaf: leaf}, !same(old, leaf.Value))
 	}
 	for _, key := range valuefile.OmittedKeys(a.Managed.Text()) {
-		check(Override{Leaf: values.Leaf{Path: key}, IsRemoval: true}, !before.omits(key))
+		check(Override{Path: key, IsRemoval: true}, !before.omits(key))
 	}
 	return findings
 }

@@ -50,7 +50,7 @@ func (s *syncing) arrivalNotes(edits []Edit) (notes []Note) {
 
 func (e Edit) note(rule string, severity finding.Severity, message string, next finding.Advice) Note {
 	message = e.ID.Kind + " " + e.ID.Name + ": " + message
-	return Note{Finding: finding.Finding{Rule: rule, Severity: severity, Message: message, Next: next}, Tree: e.After.Tree}
+	return Note{Rule: rule, Severity: severity, Message: message, Next: next, Tree: e.After.Tree}
 }
 
 // objectsBeside returns the objects of the later side that are in an object's namespace, and whose text has its name and a word.

@@ -25,7 +25,7 @@ func (s *syncing) syncNotes(assessed Assessment) (notes []Note) {
 		return nil
 	}
 	add := func(rule, message string, next finding.Advice) {
-		notes = append(notes, Note{Finding: finding.Finding{Rule: rule, Severity: finding.Info, Message: message, Next: next}, Tree: s.After.App.Object()})
+		notes = append(notes, Note{Rule: rule, Severity: finding.Info, Message: message, Next: next, Tree: s.After.App.Object()})
 	}
 	app := s.After.App
 	if s.policy.IsSkipped && app.Annotation(argocd.AwaitsOperator) == "" { // That pause is ours, and ends by itself.

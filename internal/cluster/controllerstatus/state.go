@@ -8,7 +8,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -63,9 +62,9 @@ type Upgrade struct {
 func (s State) ConfigMap(namespace string) *corev1.ConfigMap {
 	text, _ := json.MarshalIndent(s, "", "  ") // strings, numbers and a time always encode
 	return &corev1.ConfigMap{
-		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"},
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: Name},
-		Data:       map[string]string{key: string(text)},
+		APIVersion: "v1", Kind: "ConfigMap",
+		Namespace: namespace, Name: Name,
+		Data: map[string]string{key: string(text)},
 	}
 }
 

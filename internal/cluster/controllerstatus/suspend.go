@@ -5,7 +5,6 @@ import (
 	"errors"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 )
@@ -35,8 +34,8 @@ func Suspend(ctx context.Context, client *cluster.Client, namespace string, on b
 		value = "true"
 	}
 	object := &corev1.ConfigMap{
-		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"},
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: Name, Annotations: map[string]string{SuspendAnnotation: value}},
+		APIVersion: "v1", Kind: "ConfigMap",
+		Namespace: namespace, Name: Name, Annotations: map[string]string{SuspendAnnotation: value},
 	}
 	_, _, err := client.ApplyConfigMap(ctx, object, cluster.WriteOptions{Manager: "kubectl-apl"})
 	return err

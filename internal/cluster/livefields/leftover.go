@@ -118,7 +118,7 @@ func (c removalCheck) leftFields(object Kept) (found []leftover) {
 	isServerSide := syncrules.OptionsOf(c.application).ServerSide(c.After.Tree)
 	remedyFor := func(f field) remedy { return compared.remedyFor(f, isServerSide) }
 	for _, fields := range group.By(compared.removed(c.Before.Tree, c.After.Tree), remedyFor) {
-		found = append(found, leftover{Kept: Kept{Object: object.Object, fields: fields, live: object.live}, remedy: remedyFor(fields[0])})
+		found = append(found, leftover{Object: object.Object, fields: fields, live: object.live, remedy: remedyFor(fields[0])})
 	}
 	return slices.DeleteFunc(found, func(l leftover) bool { return l.remedy == byNothing })
 }

@@ -2,6 +2,7 @@ package preflight_test
 
 import (
 	"fmt"
+	"maps"
 	"strings"
 	"testing"
 
@@ -30,9 +31,7 @@ metadata: {name: %s, namespace: argocd}
 		t.Fatal(err)
 	}
 	if metadata, ok := tree["meta"].(map[string]any); ok {
-		for key, value := range metadata {
-			tree["metadata"].(map[string]any)[key] = value
-		}
+		maps.Copy(tree["metadata"].(map[string]any), metadata)
 		delete(tree, "meta")
 	}
 	return fixture.ApplicationOf(t, tree)

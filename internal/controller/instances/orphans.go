@@ -31,7 +31,7 @@ func (r operationReconciler) releaseOrphans(ctx context.Context) error {
 func (r operationReconciler) releaseOrphansOf(ctx context.Context, kind *object) error {
 	ctx, cancel := context.WithTimeout(ctx, recheck)
 	defer cancel()
-	list := &metav1.PartialObjectMetadataList{TypeMeta: metav1.TypeMeta{APIVersion: kind.GetAPIVersion(), Kind: kind.GetKind() + "List"}}
+	list := &metav1.PartialObjectMetadataList{APIVersion: kind.GetAPIVersion(), Kind: kind.GetKind() + "List"}
 	if err := r.cache.List(ctx, list); err != nil {
 		return err
 	}

@@ -118,7 +118,7 @@ func (k *apiClient) watch(kind schema.GroupVersionKind) error {
 	object.GetObjectKind().SetGroupVersionKind(kind)
 	owner := func(_ context.Context, o client.Object) []reconcile.Request {
 		namespace, name, _ := strings.Cut(o.GetAnnotations()[ownerAnnotation], "/")
-		return []reconcile.Request{{NamespacedName: client.ObjectKey{Namespace: namespace, Name: name}}}
+		return []reconcile.Request{{Namespace: namespace, Name: name}}
 	}
 	return k.controller.Watch(source.Kind(k.cache, object, handler.EnqueueRequestsFromMapFunc(owner)))
 }

@@ -133,7 +133,7 @@ func checkRestricted(t *testing.T, c *testcluster.Cluster) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: own}, Spec: deployment.Spec.Template.Spec}
+	pod := &corev1.Pod{Name: own, Spec: deployment.Spec.Template.Spec}
 	dry := metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}}
 	if _, err := c.Client.CoreV1().Pods(own).Create(t.Context(), pod, dry); err != nil {
 		t.Error(err)

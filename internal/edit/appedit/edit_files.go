@@ -80,7 +80,7 @@ func problemsInFiles(ctx context.Context, checker cause.Checker, a App, texts ma
 	}
 	after.Objects = objects
 	withObjects := func(objects []manifest.Text) cause.App {
-		return cause.App{Application: a.Argo.Pair.After.App, Output: &random.Side{Output: random.Output{Texts: objects}}}
+		return cause.App{Application: a.Argo.Pair.After.App, Output: &random.Side{Texts: objects}}
 	}
 	result, _ := checker.CheckChange(ctx, withObjects(before), withObjects(after.Objects)) // It renders nothing, so only the context fails it.
 	problems := result.CausedByEdit()

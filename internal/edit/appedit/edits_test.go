@@ -95,7 +95,7 @@ func TestEffectWithoutAChart(t *testing.T) {
 	t.Parallel()
 	repo := newFolder(t, platformFiles("shop/web", "", "index: {enabled: true}\n"))
 	repo.Charts = nil
-	edits, err := EditApps(t.Context(), repo.Repo, []string{"web"}, EditRequest{Request: valuesedit.Request{Unset: keys("index")}})
+	edits, err := EditApps(t.Context(), repo.Repo, []string{"web"}, EditRequest{Unset: keys("index")})
 	fixture.Check(t, err)
 	fixture.Same(t, "uncertain", edits.Effect.Uncertain(), true)
 }

@@ -17,7 +17,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
-	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
@@ -51,9 +50,9 @@ type platformApp struct {
 
 // newPlatformApp returns an app with its managed and custom file, and without a chart, a cluster or rules.
 func newPlatformApp(parsed inventory.App, files inventory.Repo, log func() *filelog.Log) (App, error) {
-	managed := Layer{Layer: render.Layer{Document: parsed.Managed}, File: layout.ManagedFile(parsed.ID)}
+	managed := Layer{Document: parsed.Managed, File: layout.ManagedFile(parsed.ID)}
 	managed.Text, _ = files.Read(managed.File) // The file has been parsed, or is missing.
-	custom := Layer{Layer: render.Layer{Document: parsed.Custom}, File: layout.CustomFile(parsed.ID)}
+	custom := Layer{Document: parsed.Custom, File: layout.CustomFile(parsed.ID)}
 	var err error
 	custom.Text, err = files.Read(custom.File)
 	switch {

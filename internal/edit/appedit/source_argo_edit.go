@@ -16,7 +16,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
-	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
@@ -187,7 +186,7 @@ func (r Repo) placeInStack(ctx context.Context, before App, request valuesedit.R
 // withoutPlace returns an edit that changes no file.
 func withoutPlace(a App, applied *valuesedit.Edit, unplaced *unplacedEdit) placedEdit {
 	added := &values.Document{Values: assigned(unplaced.changes)}
-	a.Layers = append(slices.Clip(a.Layers), Layer{Layer: render.Layer{Document: added}, Position: added.Position})
+	a.Layers = append(slices.Clip(a.Layers), Layer{Document: added, Position: added.Position})
 	return placedEdit{after: a, applied: applied, files: appFiles{inputs: a.Argo.Inputs()}, unplaced: unplaced}
 }
 

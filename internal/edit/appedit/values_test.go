@@ -7,7 +7,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/origin"
 )
@@ -51,7 +50,7 @@ func TestListValues(t *testing.T) {
 func TestRemovedSecretIsMasked(t *testing.T) {
 	t.Parallel()
 	repo := newFolder(t, platformFiles("shop/web", "banner: "+generated+"\n", ""))
-	edits, err := EditApps(t.Context(), repo.Repo, []string{"web"}, EditRequest{Request: valuesedit.Request{Remove: keys("banner")}})
+	edits, err := EditApps(t.Context(), repo.Repo, []string{"web"}, EditRequest{Remove: keys("banner")})
 	fixture.Check(t, err)
 	list, _, err := edits.Apps[0].After.Origins(t.Context())
 	fixture.Check(t, err)

@@ -47,7 +47,7 @@ func Promote(ctx context.Context, repo appedit.Repo, request SetRequest) (*apped
 	}
 	if len(p.paired) == 0 {
 		reason := "no container has a partner in " + source.name + "; check --from, or " + typeImage
-		missed = append(missed, appedit.MissedField{ObjectName: appedit.ObjectName{App: targets[0].app.Name}, Reason: reason})
+		missed = append(missed, appedit.MissedField{App: targets[0].app.Name, Reason: reason})
 	}
 	if f.wholeApps != nil && request.Namespace == "" {
 		p.addOnlyInSource()

@@ -276,7 +276,7 @@ func (f *finder) allWorkloads(ctx context.Context) (targets []Target, missed []a
 		case failure == nil:
 			f.printWarnings(ref)
 		case f.isInNamespace(ref.Namespace):
-			missed = append(missed, appedit.MissedField{ObjectName: appedit.ObjectName{App: ref.Name}, Reason: failure.Error()})
+			missed = append(missed, appedit.MissedField{App: ref.Name, Reason: failure.Error()})
 		}
 	}
 	return f.workloadsOf(apps), missed, nil

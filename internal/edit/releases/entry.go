@@ -80,7 +80,7 @@ func describe(ctx context.Context, detector *secret.Detector, commit filelog.Com
 
 func newEntry(commit filelog.Commit, detector *secret.Detector, s secrets) Entry {
 	subject, _, _ := strings.Cut(commit.Message, "\n")
-	entry := Entry{Commit: history.Commit{ID: commit.ID, Author: commit.Author, Date: commit.Date, Subject: s.hideInSentence(subject), Cause: history.Edit}}
+	entry := Entry{ID: commit.ID, Author: commit.Author, Date: commit.Date, Subject: s.hideInSentence(subject), Cause: history.Edit}
 	if move.HasSecret(detector, entry.Subject) {
 		entry.Subject = urlmask.Mask
 	}

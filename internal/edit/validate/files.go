@@ -64,7 +64,7 @@ func (v *validator) checkFiles(ctx context.Context, entries []preview.Entry, inL
 func (v *validator) textFiles(entries []preview.Entry) (sorted []*textFile) {
 	files := map[string]*textFile{}
 	get := func(name string) *textFile {
-		files[name] = cmp.Or(files[name], &textFile{File: render.File{Name: name}, entries: map[render.SecretEntry]bool{}})
+		files[name] = cmp.Or(files[name], &textFile{Name: name, entries: map[render.SecretEntry]bool{}})
 		return files[name]
 	}
 	for _, entry := range group.Where(entries, func(e preview.Entry) bool { return e.IsSelected && e.Pair.After != nil }) {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"log"
+	"maps"
 	"net/http"
 	"net/http/cgi"
 	"net/http/httptest"
@@ -51,9 +52,7 @@ func (r remote) others(t *testing.T, files map[string]string) {
 	other := r.Repo
 	other.Dir = dir
 	other.Env = map[string]string{}
-	for name, value := range r.Env {
-		other.Env[name] = value
-	}
+	maps.Copy(other.Env, r.Env)
 	for path, data := range files {
 		if data == "" {
 			other.Git(t, "rm", "-q", path)

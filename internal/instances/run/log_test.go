@@ -9,7 +9,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
 )
@@ -44,7 +43,7 @@ func TestLogResumes(t *testing.T) {
 			}
 			for _, stream := range tc.streams {
 				streams <- strings.NewReplacer("@1", "@1Z", "@2", "@2Z", "@3", "@3Z", "@4", "@4Z").Replace(stream)
-				r.followPod(t.Context(), &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "a", Namespace: "a"}}, true)
+				r.followPod(t.Context(), &corev1.Pod{Name: "a", Namespace: "a"}, true)
 				if strings.HasPrefix(name, "behind") {
 					r.followed["a"].opened = time.Now().Add(-time.Minute)
 				}

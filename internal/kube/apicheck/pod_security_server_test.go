@@ -56,7 +56,7 @@ func TestPodSecurityAgreesWithAdmission(t *testing.T) {
 		if level.Version != "" {
 			labels[podsecurity.Label+"-version"] = level.Version
 		}
-		namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "pods-", Labels: labels}}
+		namespace := &corev1.Namespace{GenerateName: "pods-", Labels: labels}
 		namespace, err := server.Client.CoreV1().Namespaces().Create(t.Context(), namespace, metav1.CreateOptions{})
 		if err != nil {
 			t.Fatal(err)

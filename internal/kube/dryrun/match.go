@@ -131,7 +131,7 @@ func (p Located) Value() any {
 // Identity returns a text that is equal for a field of two versions of an object, however the items of its lists move. It differs if
 // the field has another scalar. It is not masked.
 func Identity(object map[string]any, at values.Path) string {
-	p := Located{Problem: Problem{At: at}, Tree: object}
+	p := Located{At: at, Tree: object}
 	metadata := kubefields.NestedMap(object, "metadata")
 	identity := fmt.Sprintln(object["kind"], metadata["namespace"], metadata["name"], p.field(true))
 	switch p.Value().(type) {

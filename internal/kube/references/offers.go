@@ -83,7 +83,7 @@ func Offers(o manifest.Object) []Offer {
 		}
 		return []Offer{named(o, kind, "", keysOf(o.Tree["data"], o.Tree["stringData"], o.Tree["binaryData"]))}
 	case Service:
-		byLabels := Offer{Target: Target{Kind: SelectedService, Namespace: o.ID.Namespace}, Labels: kubefields.NestedMap(o.Tree, "metadata", "labels")}
+		byLabels := Offer{Kind: SelectedService, Namespace: o.ID.Namespace, Labels: kubefields.NestedMap(o.Tree, "metadata", "labels")}
 		byLabels.Parts = append([]string{}, partsAt(spec, "port", "ports.*.name")...)
 		return []Offer{named(o, kind, "", partsAt(spec, "port", "ports.*.port", "ports.*.name")), byLabels}
 	}
@@ -108,7 +108,7 @@ func named(o manifest.Object, kind, name string, parts []string) Offer {
 	if isClusterScoped(kind) { // Without its CRD, the object has got the namespace of its app.
 		o.ID.Namespace = ""
 	}
-	return Offer{Target: Target{Kind: kind, Namespace: o.ID.Namespace, Name: cmp.Or(name, o.ID.Name)}, Parts: parts}
+	return Offer{Kind: kind, Namespace: o.ID.Namespace, Name: cmp.Or(name, o.ID.Name), Parts: parts}
 }
 
 // keysOf returns nil if the maps have no keys. Something else fills such an object.
@@ -133,7 +133,7 @@ func partsAt(tree any, word string, paths ...string) (parts []string) {
 // podsOf returns the pods of a workload. A webhook can add a container, but rarely one that a Service addresses.
 func podsOf(o manifest.Object) Offer {
 	pod, _ := workload.PodOf(o)
-	pods := Offer{Target: Target{Kind: Pod, Namespace: o.ID.Namespace}, Parts: []string{}}
+	pods := Offer{Kind: Pod, Namespace: o.ID.Namespace, Parts: []string{}}
 	pods.Labels = kubefields.NestedMap(pod.Template, "metadata", "labels")
 	pods.Parts = append(pods.Parts, partsAt(pod.Template, "port", "spec.containers.*.ports.*.name", "spec.initContainers.*.ports.*.name")...)
 	return pods

@@ -51,7 +51,7 @@ func providerOf(kind string) provider {
 		return gatewayOffers
 	case grant + "." + gatewayGroup:
 		return func(o manifest.Object, spec object) []Offer {
-			return []Offer{{Target: Target{Kind: grant, Namespace: o.ID.Namespace}, spec: spec}}
+			return []Offer{{Kind: grant, Namespace: o.ID.Namespace, spec: spec}}
 		}
 	}
 	return nil

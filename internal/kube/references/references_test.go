@@ -85,7 +85,7 @@ func TestOffers(t *testing.T) {
 		return Reference{Target: Target{secret, "shop", name}, Part: "key " + key}
 	}
 	pods := func(label, part string) Reference {
-		return Reference{Target: Target{Kind: Pod, Namespace: "shop"}, Selector: map[string]any{"app": label}, Part: part}
+		return Reference{Kind: Pod, Namespace: "shop", Selector: map[string]any{"app": label}, Part: part}
 	}
 	readers := Reference{Target: Target{Service, "shop", "a-ro"}}
 	const external = "external-secrets.io/v1 ExternalSecret"

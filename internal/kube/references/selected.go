@@ -15,7 +15,7 @@ const monitorKind = "ServiceMonitor.monitoring.coreos.com"
 // selected returns the pods that a Service needs or the Services that a ServiceMonitor needs, with each port that it
 // addresses by name.
 func selected(o manifest.Object) []Reference {
-	whole := Reference{Target: Target{Namespace: o.ID.Namespace}, At: values.Path{}.Key("spec").Key("selector"), Slot: "selector"}
+	whole := Reference{Namespace: o.ID.Namespace, At: values.Path{}.Key("spec").Key("selector"), Slot: "selector"}
 	var ports string
 	switch kindOf(o.ID) {
 	case Service:
@@ -50,7 +50,7 @@ func selected(o manifest.Object) []Reference {
 
 // Proxy returns the pods that an Istio Gateway configures, in any namespace.
 func Proxy(gateway manifest.Object) Reference {
-	return Reference{Target: Target{Kind: Pod}, Selector: kubefields.NestedMap(gateway.Tree, "spec", "selector"), IsAtProxy: true}
+	return Reference{Kind: Pod, Selector: kubefields.NestedMap(gateway.Tree, "spec", "selector"), IsAtProxy: true}
 }
 
 // mountedKeys returns the keys of ConfigMaps and Secrets that containers mount by subPath. Without such a key, the kubelet

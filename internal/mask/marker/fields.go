@@ -40,7 +40,7 @@ func (f Fields) Conceal(id manifest.ID, path values.Path, value any) any {
 			return urlmask.Mask
 		case field.HasPrefix(path):
 			if _, exists := values.LookupInAny(value, field[len(path):]); exists {
-				masks = append(masks, marked{Value: Value{Path: field}, marker: urlmask.Mask})
+				masks = append(masks, marked{Path: field, marker: urlmask.Mask})
 			}
 		}
 	}

@@ -113,7 +113,7 @@ func readParameter(entry any) (parameter, error) {
 	if err != nil {
 		return parameter{}, fmt.Errorf("parameter %q: %w", shownName(name), err)
 	}
-	return parameter{Assignment: values.Assignment{Name: name, Value: value, String: force}}, nil
+	return parameter{Name: name, Value: value, String: force}, nil
 }
 
 // parameterSet holds one group of parameters. A repeated name replaces the earlier entry in place.

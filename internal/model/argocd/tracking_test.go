@@ -124,8 +124,8 @@ func TestResources(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := []argocd.Resource{
-		{ObjectRef: argocd.ObjectRef{Kind: "Secret", Namespace: "web", Name: "login"}, Version: "v1"},
-		{ObjectRef: argocd.ObjectRef{Group: "example.test", Kind: "Widget", Name: "w"}, Version: "v1", Gone: true},
+		{Kind: "Secret", Namespace: "web", Name: "login", Version: "v1"},
+		{Group: "example.test", Kind: "Widget", Name: "w", Version: "v1", Gone: true},
 	}
 	if diff := cmp.Diff(want, a.Resources()); diff != "" {
 		t.Errorf("(-want +got)\n%s", diff)

@@ -78,8 +78,7 @@ func Read(r io.Reader) (*Stream, error) {
 
 // addProblem records err if it wraps a *values.Error.
 func (s *Stream) addProblem(err error) {
-	var at *values.Error
-	if errors.As(err, &at) {
+	if at, ok := errors.AsType[*values.Error](err); ok {
 		s.Problems = append(s.Problems, Problem{Line: at.Line, Message: at.Message})
 	}
 }

@@ -1,5 +1,7 @@
 package artifact
 
+import "maps"
+
 import "strings"
 
 // GroupKind identifies a kind, regardless of version. Group is empty for the core group.
@@ -24,12 +26,8 @@ type Scopes struct {
 // cluster serves to true if it is namespaced. The map may be nil.
 func NewScopes(served map[GroupKind]bool) *Scopes {
 	s := &Scopes{served: served, defined: map[GroupKind]bool{}, builtIn: map[GroupKind]bool{}}
-	for kind, namespaced := range platformKinds() {
-		s.builtIn[kind] = namespaced
-	}
-	for kind, namespaced := range BuiltIn() {
-		s.builtIn[kind] = namespaced
-	}
+	maps.Copy(s.builtIn, platformKinds())
+	maps.Copy(s.builtIn, BuiltIn())
 	return s
 }
 

@@ -21,7 +21,7 @@ func (r *reader) mapping(n *yaml.Node, what, keys string) map[string]*yaml.Node 
 		return nil
 	}
 	known := map[string]bool{}
-	for _, key := range strings.Split(keys, ", ") {
+	for key := range strings.SplitSeq(keys, ", ") {
 		known[key] = true
 	}
 	values := map[string]*yaml.Node{}

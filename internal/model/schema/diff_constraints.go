@@ -55,7 +55,7 @@ func (e *equality) implies(have, want constraint) bool {
 func constraints(s *subschema) []constraint {
 	out := slices.Concat(bounds(s), requirements(s), opaques(s))
 	add := func(keyword string, on types, text string, value any) {
-		out = append(out, constraint{column: column{keyword: keyword}, on: on, text: text, value: value})
+		out = append(out, constraint{keyword: keyword, on: on, text: text, value: value})
 	}
 	if s.MultipleOf != nil {
 		add("multipleOf", typeNumber, number(s.MultipleOf), factor{s.MultipleOf})
@@ -81,7 +81,7 @@ func bounds(s *subschema) (out []constraint) {
 		if keyword[:3] == "max" {
 			b.at = new(big.Rat).Neg(at)
 		}
-		out = append(out, constraint{column: column{keyword: keyword}, on: on, text: sign + number(at), value: b})
+		out = append(out, constraint{keyword: keyword, on: on, text: sign + number(at), value: b})
 	}
 	count := func(of string, on types, least, most int) {
 		if least > 0 {
@@ -129,7 +129,7 @@ func requirements(s *subschema) (out []constraint) {
 func opaques(s *subschema) (out []constraint) {
 	add := func(present bool, keyword string, on types, value any) {
 		if present {
-			out = append(out, constraint{column: column{keyword: keyword}, on: on, value: value, opaque: true})
+			out = append(out, constraint{keyword: keyword, on: on, value: value, opaque: true})
 		}
 	}
 	_, plain := branchTypes(s.AnyOf)

@@ -35,7 +35,7 @@ func newRow(owner *Schema, n node, path values.Path) row {
 	r.enum = collect(n.must, func(s *subschema) []any { return slices.Concat(s.Constant, s.Enum) })
 	list := collect(n.must, constraints)
 	if r.types&typeNumber == typeInteger {
-		list = append(list, constraint{column: column{keyword: "multipleOf"}, value: factor{big.NewRat(1, 1)}})
+		list = append(list, constraint{keyword: "multipleOf", value: factor{big.NewRat(1, 1)}})
 	}
 	for _, c := range list {
 		r.columns[c.column] = append(r.columns[c.column], c)

@@ -149,8 +149,7 @@ func TestReferencesToOtherDocuments(t *testing.T) {
 			if !errors.Is(err, c.kind) {
 				t.Fatalf("%s: got %v, want %v", c.reason, err, c.kind)
 			}
-			var e *schema.Error
-			if errors.As(err, &e) {
+			if e, ok := errors.AsType[*schema.Error](err); ok {
 				if !strings.Contains(e.Message, c.message) || !strings.Contains(e.Next.String(), c.next) {
 					t.Errorf("%s: got %q, %q", c.reason, e.Message, e.Next)
 				}

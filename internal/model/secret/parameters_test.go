@@ -2,6 +2,7 @@ package secret
 
 import (
 	"encoding/json"
+	"maps"
 	"strings"
 	"testing"
 
@@ -40,9 +41,7 @@ func TestHelmParameters(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			helm, list := map[string]any{}, []any{}
-			for key, value := range tc.helm {
-				helm[key] = value
-			}
+			maps.Copy(helm, tc.helm)
 			for _, p := range tc.parameters {
 				name, value, _ := strings.Cut(p, "=")
 				list = append(list, map[string]any{"name": name, "value": value})

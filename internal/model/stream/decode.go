@@ -63,8 +63,7 @@ func (d Document) Decode() (map[string]any, error) {
 		return object, nil
 	}
 	object, err := values.DecodeObject(d.name, d.Text)
-	var placed *values.Error
-	if errors.As(err, &placed) {
+	if placed, ok := errors.AsType[*values.Error](err); ok {
 		line := d.First()
 		if placed.Line > 0 {
 			line = d.Line + placed.Line - 1

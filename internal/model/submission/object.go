@@ -5,7 +5,6 @@ import (
 	"encoding/hex"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
@@ -47,11 +46,9 @@ func (s *Submission) ConfigMap() *corev1.ConfigMap {
 		}
 	}
 	return &corev1.ConfigMap{
-		TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"},
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: Namespace, Name: NameFor(s.App),
-			Labels: map[string]string{Label: LabelCustom}, Annotations: annotations,
-		},
+		APIVersion: "v1", Kind: "ConfigMap",
+		Namespace: Namespace, Name: NameFor(s.App),
+		Labels: map[string]string{Label: LabelCustom}, Annotations: annotations,
 		Data: map[string]string{Key: s.Text},
 	}
 }

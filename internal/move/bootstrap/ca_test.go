@@ -9,6 +9,7 @@ import (
 	"crypto/x509"
 	"encoding/pem"
 	"fmt"
+	"maps"
 	"math/big"
 	"os"
 	"path/filepath"
@@ -65,9 +66,7 @@ func testCustomCA(t *testing.T, w *world) {
 	inEnvelope := inBlock("kind: AplApp\nspec:\n  customRootCA:", certificate)
 	with := func(more map[string]string) map[string]string {
 		all := files()
-		for path, text := range more {
-			all[path] = text
-		}
+		maps.Copy(all, more)
 		return all
 	}
 	plan := func(t *testing.T, more map[string]string) *bootstrap.Plan {

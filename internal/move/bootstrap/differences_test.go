@@ -2,6 +2,7 @@ package bootstrap
 
 import (
 	"encoding/json"
+	"maps"
 	"strings"
 	"testing"
 
@@ -79,9 +80,7 @@ func TestAppliedDiffersNoMore(t *testing.T) {
 // over is what a server-side apply makes of maps; lists are replaced.
 func over(live, want map[string]any) map[string]any {
 	out := map[string]any{}
-	for key, value := range live {
-		out[key] = value
-	}
+	maps.Copy(out, live)
 	for key, value := range want {
 		w, isMap := value.(map[string]any)
 		l, _ := out[key].(map[string]any)

@@ -9,7 +9,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
-	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/proof"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
@@ -104,8 +103,8 @@ func (f *Fleet) prove(ctx context.Context, r Renderer, e *Environment, next Refe
 		return proven{}, err
 	}
 	rendering := f.rendering(r, e, layers)
-	c.Before = proof.Side{Name: e.Chart[Revision], Input: helmtemplate.Input{Chart: before, Rendering: rendering}}
-	c.After = proof.Side{Name: next[Revision], Input: helmtemplate.Input{Chart: after, Rendering: rendering}}
+	c.Before = proof.Side{Name: e.Chart[Revision], Chart: before, Rendering: rendering}
+	c.After = proof.Side{Name: next[Revision], Chart: after, Rendering: rendering}
 	if err := cmp.Or(c.Before.Prepare(r.Schemas, warn), c.After.Prepare(r.Schemas, warn)); err != nil {
 		return proven{}, err
 	}

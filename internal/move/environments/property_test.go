@@ -57,7 +57,7 @@ func TestChartsGenerateWhatValidateReads(t *testing.T) {
 	}
 	dir, detector := t.TempDir(), secret.New()
 	t.Chdir(dir)
-	for _, name := range strings.Fields(`apps/shop/glidepath/base.yaml apps/shop/glidepath/envs/dev.yaml apps/shop/glidepath/envs/qa.release.yaml
+	for name := range strings.FieldsSeq(`apps/shop/glidepath/base.yaml apps/shop/glidepath/envs/dev.yaml apps/shop/glidepath/envs/qa.release.yaml
 		apps/gitops/.git/HEAD apps/gitops/east/base.yaml apps/gitops/west/base.yaml apps/gitops/east/prod/values.yaml
 		apps/gitops/west/prod/release.yaml apps/gitops/{C}/prod/configmap/a.yaml apps/gitops/{C}/staging/configmap/a.yaml`) {
 		put(t, strings.ReplaceAll(name, "{C}", "east"), "{}")

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/artifact"
@@ -42,10 +43,8 @@ func holdsSecret(value any) bool {
 			}
 		}
 	case []any:
-		for _, child := range x {
-			if holdsSecret(child) {
-				return true
-			}
+		if slices.ContainsFunc(x, holdsSecret) {
+			return true
 		}
 	}
 	return false

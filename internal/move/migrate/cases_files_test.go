@@ -1,6 +1,7 @@
 package migrate_test
 
 import (
+	"maps"
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/move/migrate"
@@ -44,19 +45,19 @@ func TestNearCasesValueFiles(t *testing.T) {
 		"B7Beside": {
 			reason: "a file beside the chart is live, and its text is kept",
 			change: readsFiles([]any{"prod.yaml"}), files: map[string]string{"charts/web/prod.yaml": "# why\na: 1 # one\nb: {c: 2}\n"},
-			managed: "b: {c: 2}\n", rules: []string{"warning " + first}, means: given("{a: 1, b: {c: 2}}"), custom: "# why\na: 1 # one\n",
+			managed: "b: {c: 2}\n", rules: []string{"warning " + first}, means: new("{a: 1, b: {c: 2}}"), custom: "# why\na: 1 # one\n",
 		},
 		"B7Order": {
 			reason: "later files win, inline values over them, key by key; a null stays",
 			inline: "c: 3 # mine\nd: {x: null}\n", change: readsFiles([]any{"../a.yaml", "/env/b.yaml"}),
 			files: map[string]string{"charts/a.yaml": "a: 1\nb: 1\nd: {x: 1, z: 1}\n", "env/b.yaml": "b: 2\nc: 2\n"},
 			rules: []string{"warning " + first, "warning " + second},
-			means: given("{a: 1, b: 2, c: 3, d: {x: null, z: 1}}"), custom: "c: 3 # mine\nd:\n  x: null\n  z: 1\na: 1\nb: 2\n",
+			means: new("{a: 1, b: 2, c: 3, d: {x: null, z: 1}}"), custom: "c: 3 # mine\nd:\n  x: null\n  z: 1\na: 1\nb: 2\n",
 		},
 		"B7EmptyObject": {
 			reason: "an empty valuesObject hides helm.values, and no file",
 			inline: "a: 2\n", change: both(readsFiles([]any{"a.yaml"}), setHelm("valuesObject", map[string]any{})), files: map[string]string{"charts/web/a.yaml": "a: 1\n"},
-			rules: []string{"warning " + first, "warning application-dead-values spec.source.helm.values"}, means: given("a: 1"), custom: "a: 1\n",
+			rules: []string{"warning " + first, "warning application-dead-values spec.source.helm.values"}, means: new("a: 1"), custom: "a: 1\n",
 		},
 		"B7Parameters": {
 			reason: "parameters lie over all of it",
@@ -64,16 +65,16 @@ func TestNearCasesValueFiles(t *testing.T) {
 				map[string]any{"name": "m.a", "value": "x"}, map[string]any{"name": "l[1]", "value": "7", "forceString": true},
 			})),
 			files: map[string]string{"charts/web/a.yaml": "m: {a: 1, b: 1}\nl: [9]\n"},
-			rules: []string{"warning " + first}, means: given(`{m: {a: x, b: 1}, l: [1, "7"]}`), custom: "l:\n- 1\n- \"7\"\nm:\n  a: x\n  b: 1\n",
+			rules: []string{"warning " + first}, means: new(`{m: {a: x, b: 1}, l: [1, "7"]}`), custom: "l:\n- 1\n- \"7\"\nm:\n  a: x\n  b: 1\n",
 		},
 		"B7Documents": {
 			reason: "of a file with several documents Helm 3 reads the first",
 			change: readsFiles([]any{"a.yaml"}), files: map[string]string{"charts/web/a.yaml": "a: 1\n---\nb: 1\n"},
-			rules: []string{"warning values-parse", "warning " + first}, said: "extra YAML document", means: given("a: 1"), custom: "a: 1\n",
+			rules: []string{"warning values-parse", "warning " + first}, said: "extra YAML document", means: new("a: 1"), custom: "a: 1\n",
 		},
 		"B7Empty": {
 			reason: "a file of comments is no values, and no reason to look for a release",
-			change: readsFiles([]any{"a.yaml"}), files: map[string]string{"charts/web/a.yaml": "# nothing\n"}, rules: []string{"warning " + first}, means: given(""),
+			change: readsFiles([]any{"a.yaml"}), files: map[string]string{"charts/web/a.yaml": "# nothing\n"}, rules: []string{"warning " + first}, means: new(""),
 		},
 		"B7List": {
 			reason: "a list is no values",
@@ -88,7 +89,7 @@ func TestNearCasesValueFiles(t *testing.T) {
 			reason: "one that may be missing is none",
 			inline: "a: 1\n", change: both(readsFiles([]any{"b.yaml"}), setHelm("ignoreMissingValueFiles", true)),
 			rules: []string{"warning application-value-files spec.source.helm.ignoreMissingValueFiles", "warning " + first}, said: "is ignored by the Application",
-			means: given("a: 1"), custom: "a: 1\n",
+			means: new("a: 1"), custom: "a: 1\n",
 		},
 		"B7NotSure": {
 			reason: "a folder of charts need not be the whole repo: what is missing elsewhere in it can be there",
@@ -102,7 +103,7 @@ func TestNearCasesValueFiles(t *testing.T) {
 		"B7ValuesRepo": {
 			reason: "the values repo is at hand",
 			change: readsFiles([]any{"$v/env/web.yaml"}, values), committed: map[string]string{"env/web.yaml": "a: 1\n"},
-			rules: []string{"warning " + many}, said: "the values repo, at HEAD", means: given("a: 1"), custom: "a: 1\n",
+			rules: []string{"warning " + many}, said: "the values repo, at HEAD", means: new("a: 1"), custom: "a: 1\n",
 		},
 		"B7ValuesRepoMissing": {
 			reason: "and what it does not hold is missing",
@@ -147,12 +148,10 @@ func TestNearCasesValueFiles(t *testing.T) {
 			reason: "what is no value stays in the Application",
 			inline: "a: 1\n", custom: "a: 1\n", options: migrate.Options{}, change: func(_ *testing.T, _ string, a map[string]any) {
 				helm := at(a, "spec", "source", "helm")
-				for key, value := range map[string]any{
+				maps.Copy(helm, map[string]any{
 					"version": "v3", "passCredentials": true, "skipCrds": true, "skipTests": true, "skipSchemaValidation": true,
 					"namespace": "other", "kubeVersion": "1.34.0", "apiVersions": []any{"batch/v1"},
-				} {
-					helm[key] = value
-				}
+				})
 			},
 		},
 		"B9Helm2": {

@@ -48,7 +48,7 @@ func TestNearCasesValues(t *testing.T) {
 		"A11Text": {
 			reason: "text that looks like something else stays text, also where it comes from JSON",
 			change: setHelm("valuesObject", map[string]any{"a": "0755", "b": "1e3", "c": "yes", "d": "1_000", "e": "null", "f": "~"}),
-			means:  given(`{"a": "0755", "b": "1e3", "c": "yes", "d": "1_000", "e": "null", "f": "~"}`),
+			means:  new(`{"a": "0755", "b": "1e3", "c": "yes", "d": "1_000", "e": "null", "f": "~"}`),
 			custom: "a: \"0755\"\nb: \"1e3\"\nc: \"yes\"\nd: \"1_000\"\ne: \"null\"\nf: \"~\"\n",
 		},
 		"A11Digits": {
@@ -102,21 +102,21 @@ func TestNearCasesArgoCD(t *testing.T) {
 		"B1Both": {
 			reason: "the object counts and the text does not, key by key either",
 			inline: "a: 1\nb: 1\n", change: setHelm("valuesObject", map[string]any{"b": "x"}),
-			rules: []string{"warning application-dead-values spec.source.helm.values"}, means: given("b: x"), custom: "b: x\n",
+			rules: []string{"warning application-dead-values spec.source.helm.values"}, means: new("b: x"), custom: "b: x\n",
 		},
 		"B3Follows": {
 			reason: "what Argo CD knows of the Application is frozen, and people are told that it no longer follows",
 			change: parameter("a", "${ARGOCD_APP_NAMESPACE}@$ARGOCD_APP_SOURCE_TARGET_REVISION"),
-			rules:  []string{"warning application-substitution " + first}, means: given("a: web@v1"), custom: "a: web@v1\n",
+			rules:  []string{"warning application-substitution " + first}, means: new("a: web@v1"), custom: "a: web@v1\n",
 		},
 		"B5Index": {
 			reason: "an index goes into the list of the live values, and custom holds all of it",
 			inline: "env: [{k: A}, {k: B}]\n", managed: "env: [{k: A}, {k: B}]\n", change: parameter("env[1].k", "C"),
-			means: given("env: [{k: A}, {k: C}]"), custom: "env:\n- k: A\n- k: C\n",
+			means: new("env: [{k: A}, {k: C}]"), custom: "env:\n- k: A\n- k: C\n",
 		},
 		"B5Null": {
 			reason: "null is a null",
-			inline: "a: 1\n", chart: "a: 2\n", managed: "a: 1\n", change: parameter("a", "null"), means: given("a: null"), custom: "a: null\n", sees: "{}",
+			inline: "a: 1\n", chart: "a: 2\n", managed: "a: 1\n", change: parameter("a", "null"), means: new("a: null"), custom: "a: null\n", sees: "{}",
 		},
 		"B5Million": {
 			reason: "a file's million is 1e+06 to templates and a parameter's is not, so that no file can say it",
@@ -126,8 +126,8 @@ func TestNearCasesArgoCD(t *testing.T) {
 			reason: "in a list neither",
 			inline: "a: 1\n", change: parameter("sizes", "{1,-1000000}"), blocked: true, rules: []string{"error application-parameter " + first},
 		},
-		"B5Less":     {reason: "smaller numbers look alike", chart: "size: 1\n", change: parameter("size", "999999"), means: given("size: 999999"), custom: "size: 999999\n"},
-		"B5LongText": {reason: "and so does what is no number to Helm", change: parameter("size", "01000000"), means: given(`size: "01000000"`), custom: "size: \"01000000\"\n"},
+		"B5Less":     {reason: "smaller numbers look alike", chart: "size: 1\n", change: parameter("size", "999999"), means: new("size: 999999"), custom: "size: 999999\n"},
+		"B5LongText": {reason: "and so does what is no number to Helm", change: parameter("size", "01000000"), means: new(`size: "01000000"`), custom: "size: \"01000000\"\n"},
 		"B9Empty": {
 			reason: "an empty list of sources is none",
 			inline: "a: 1\n", change: func(_ *testing.T, _ string, a map[string]any) { at(a, "spec")["sources"] = []any{} }, kept: [2]int{1, 1},
@@ -139,7 +139,7 @@ func TestNearCasesArgoCD(t *testing.T) {
 		},
 		"B9Ref": {
 			reason: "a source of other value files that nothing reads gives its name to ours",
-			inline: "a: 1\n", change: besides(map[string]any{"repoURL": "https://git.example.test/other.git", "ref": "values"}), means: given("a: 1"), kept: [2]int{1, 1},
+			inline: "a: 1\n", change: besides(map[string]any{"repoURL": "https://git.example.test/other.git", "ref": "values"}), means: new("a: 1"), kept: [2]int{1, 1},
 		},
 		"B11Other": {
 			reason: "other owners do not write Applications",

@@ -51,8 +51,6 @@ type publicCase struct {
 	sees   string   // part of the effective values, as JSON
 }
 
-func given(text string) *string { return &text }
-
 var caseID = regexp.MustCompile(`^[AB][0-9]+`)
 
 func runPublicCases(t *testing.T, cases map[string]publicCase) {
@@ -217,7 +215,7 @@ func (tc publicCase) checkHelm(t *testing.T, w *world, repo string) {
 	t.Helper()
 	user := tc.means
 	if user == nil {
-		user = given(at(w.applications[0], "spec", "source", "helm")["values"].(string))
+		user = new(at(w.applications[0], "spec", "source", "helm")["values"].(string))
 	}
 	file := filepath.Join(t.TempDir(), "live.yaml")
 	if err := os.WriteFile(file, []byte(*user), 0o600); err != nil {

@@ -90,7 +90,7 @@ func TestPublicCasesArgoCD(t *testing.T) {
 	runPublicCases(t, map[string]publicCase{
 		"B1": {
 			reason: "an empty valuesObject hides values whole",
-			app:    app, rules: []string{"warning application-dead-values " + helm + ".values"}, said: "helm.values is ignored", means: given(""),
+			app:    app, rules: []string{"warning application-dead-values " + helm + ".values"}, said: "helm.values is ignored", means: new(""),
 		},
 		"B1Null": {
 			reason: "one that is null does not",
@@ -101,7 +101,7 @@ func TestPublicCasesArgoCD(t *testing.T) {
 			app:    app, config: "secrets: [{app: web/web, path: pw, rule: secret-named-key, reason: a made-up one}]\n",
 			rules: []string{"info secret-named-key pw", "warning application-substitution " + helm + ".parameters[0]", "warning application-substitution " + helm + ".parameters[1]"},
 			said:  `parameter "pw" has a $ that Argo CD expands to nothing`,
-			means: given("{inline: pa$sword, pw: pa, host: web-web.example.test, lit: p$w}"), custom: "inline: pa$sword\nhost: web-web.example.test\nlit: p$w\npw: pa\n",
+			means: new("{inline: pa$sword, pw: pa, host: web-web.example.test, lit: p$w}"), custom: "inline: pa$sword\nhost: web-web.example.test\nlit: p$w\npw: pa\n",
 		},
 		"B3Revision": {
 			reason: "what changes with every commit is not frozen into git",
@@ -118,7 +118,7 @@ func TestPublicCasesArgoCD(t *testing.T) {
 				helm := at(a, "spec", "source", "helm")
 				helm["parameters"] = helm["parameters"].([]any)[2:]
 			},
-			means: given("tag: v2"), custom: "tag: v2\n",
+			means: new("tag: v2"), custom: "tag: v2\n",
 		},
 		"B7Glob":     {reason: "a glob puts custom first, or is a missing file", change: valueFilesOf("case1"), blocked: true, rules: []string{"error application-value-files spec.sources[0].helm.valueFiles[0]"}},
 		"B7Repeated": {reason: "a repeated file counts where it stands first, or last", change: valueFilesOf("case2"), blocked: true, rules: []string{"error application-value-files spec.sources[0].helm.valueFiles[2]"}},
@@ -129,7 +129,7 @@ func TestPublicCasesArgoCD(t *testing.T) {
 		},
 		"B9": {
 			reason: "sources win over source, chart version and all",
-			app:    app, rules: []string{"warning application-dead-source spec.source"}, means: given("a: 2"), custom: "a: 2\n",
+			app:    app, rules: []string{"warning application-dead-source spec.source"}, means: new("a: 2"), custom: "a: 2\n",
 		},
 		"B9Hydrator": {
 			reason: "a hydrator wins over both",

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"strings"
 	"testing"
 
@@ -88,9 +89,7 @@ func TestHelmRelease(t *testing.T) {
 			if tc.server != "" {
 				at(spec, "destination")["server"] = tc.server
 			}
-			for key, value := range tc.helm {
-				at(spec, "source", "helm")[key] = value
-			}
+			maps.Copy(at(spec, "source", "helm"), tc.helm)
 			in, asks := w.input(t), 0
 			in.Releases = releases(func(id app.ID) (cluster.HelmRelease, error) {
 				asks++

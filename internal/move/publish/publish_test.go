@@ -38,7 +38,7 @@ func sourceOf(t *testing.T, id string, documents ...string) publish.Source {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return publish.Source{Source: artifact.Source{Release: parsed, Name: id, Stream: stream}}
+	return publish.Source{Release: parsed, Name: id, Stream: stream}
 }
 
 func registryOf(t *testing.T, ids ...string) *release.Registry {

@@ -45,7 +45,7 @@ func Rendered(dir string, files fs.FS, releases []release.Release) ([]Source, er
 
 // newSource returns an empty Source for a release, with a Note if the release is not installed.
 func newSource(r release.Release) Source {
-	s := Source{Source: artifact.Source{Release: r.ID, Name: r.ID.String()}}
+	s := Source{Release: r.ID, Name: r.ID.String()}
 	if !r.Present() {
 		s.Note = "not installed"
 	}

@@ -49,8 +49,7 @@ func (p *planner) readApplications() error {
 		case err != nil:
 			f := finding.Finding{Rule: ruleOtherFile, Severity: finding.Warning, File: path, Message: err.Error(),
 				Next: "fix the file; it stops Argo CD from syncing the whole folder"}
-			var at *values.Error
-			if errors.As(err, &at) {
+			if at, ok := errors.AsType[*values.Error](err); ok {
 				f.Line, f.Column, f.Message = at.Line, at.Column, at.Message
 			}
 			p.plan.Findings = append(p.plan.Findings, f)

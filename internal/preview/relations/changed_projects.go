@@ -15,7 +15,7 @@ import (
 // ChangedProjects returns the names of the projects that a change adds, edits or removes, for a caller that has compared no app yet.
 // It renders only the changed apps whose files mention a project.
 func ChangedProjects(ctx context.Context, apps *graph.Graph, pairs []*graph.Pair) map[string]bool {
-	x := &index{Change: Change{Apps: apps, Pairs: pairs}}
+	x := &index{Apps: apps, Pairs: pairs}
 	names := x.projectsChangedInFiles()
 	for _, p := range pairs {
 		if !p.SameInput() && x.mentions(p, argoproject.Kind) {

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
 const (
@@ -53,7 +52,7 @@ func split(b bundle, data []byte) ([]*corev1.ConfigMap, error) {
 	}
 	var out []*corev1.ConfigMap
 	for i := range of {
-		o := &corev1.ConfigMap{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"}}
+		o := &corev1.ConfigMap{APIVersion: "v1", Kind: "ConfigMap"}
 		o.Labels = map[string]string{Label: b.label, managedBy: manager}
 		o.Annotations = map[string]string{formatAnnotation: strconv.Itoa(format)}
 		if b.name != "" {

@@ -10,7 +10,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"pgregory.net/rapid"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/render/catalog"
@@ -293,7 +292,7 @@ func TestStoreOfManyGoroutines(t *testing.T) {
 		running.Go(func() {
 			for range 50 {
 				store.Put(objects[0].DeepCopy())
-				store.Put(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "other", Labels: map[string]string{catalog.Label: "chart"}}})
+				store.Put(&corev1.ConfigMap{Name: "other", Labels: map[string]string{catalog.Label: "chart"}})
 				store.Delete("other")
 				store.Problems()
 			}

@@ -62,8 +62,7 @@ func (l *Located) LoadFor(major helmversion.Major) (*Chart, error) {
 // over 10 MiB, and paths that leave the checkout through ".." or a symlink.
 func (l *Located) ReadFile(name string) ([]byte, error) {
 	fail := func(err error) ([]byte, error) {
-		var at *fs.PathError
-		if errors.As(err, &at) {
+		if at, ok := errors.AsType[*fs.PathError](err); ok {
 			err = at.Err // drop the path, which is internal to the cache
 		}
 		return nil, fmt.Errorf("read %s of %s: %w", name, l.origin, err)

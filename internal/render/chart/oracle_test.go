@@ -85,7 +85,7 @@ func helmTemplate(t *testing.T, folder string, skipCRDs bool) []string {
 		text += fmt.Sprintf("---\n# Source: %s\n%s\n", h.Path, h.Manifest)
 	}
 	var out []string
-	for _, doc := range strings.Split("\n"+text, "\n---\n") {
+	for doc := range strings.SplitSeq("\n"+text, "\n---\n") {
 		source, body, _ := strings.Cut(strings.TrimSpace(doc), "\n")
 		if body = strings.TrimSpace(body); body != "" {
 			out = append(out, source+"\n"+body)

@@ -11,7 +11,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
-	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/proof"
 )
 
@@ -39,7 +38,7 @@ func configMap(t *testing.T, major helmversion.Major, other, file string) *chart
 }
 
 func side(c *chart.Chart, release string, values map[string]any) proof.Side {
-	return proof.Side{Input: helmtemplate.Input{Chart: c, Rendering: chart.Rendering{Release: release, KubeVersion: "1.34.0", Values: values}}}
+	return proof.Side{Chart: c, Release: release, KubeVersion: "1.34.0", Values: values}
 }
 
 func changed(t *testing.T, before, after proof.Side) (paths, random []string) {

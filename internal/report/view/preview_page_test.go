@@ -15,11 +15,11 @@ import (
 func pageSample() *result.Report {
 	workload := func(name, condition string) result.Object {
 		return result.Object{
-			ID: manifest.ID{Kind: "Deployment", Name: name}, Change: manifest.Changed,
+			Kind: "Deployment", Name: name, Change: manifest.Changed,
 			Fields: []result.Field{{Path: name, Before: "1", After: "2"}}, Risks: []syncrisk.Risk{{Kind: syncrisk.Restart, Condition: condition}},
 		}
 	}
-	claim := result.Object{ID: manifest.ID{Kind: "PersistentVolumeClaim", Name: "data"}, Change: manifest.Removed, Risks: []syncrisk.Risk{{Kind: syncrisk.DataLoss}}}
+	claim := result.Object{Kind: "PersistentVolumeClaim", Name: "data", Change: manifest.Removed, Risks: []syncrisk.Risk{{Kind: syncrisk.DataLoss}}}
 	return &result.Report{Apps: []result.App{
 		{Name: "shop", File: "shop.yaml", Result: result.Changed, Objects: []result.Object{workload("web", ""), workload("jobs", "by hand"), workload("api", "")}},
 		{Name: "db", File: "db.yaml", Result: result.Changed, Objects: []result.Object{claim}},
@@ -47,7 +47,7 @@ func TestPreviewAsMarkdown(t *testing.T) {
 
 func TestPreviewShowsOneCauseOnce(t *testing.T) {
 	app := func(name, path string) result.App {
-		job := result.Object{ID: manifest.ID{Kind: "Job", Name: name}, Change: manifest.Changed, Fields: []result.Field{{Path: path, After: "2"}}}
+		job := result.Object{Kind: "Job", Name: name, Change: manifest.Changed, Fields: []result.Field{{Path: path, After: "2"}}}
 		assumption := result.Assumption{Kind: result.AssumedApplication, Detail: "something applies the folder " + name}
 		return result.App{Name: name, File: name, Result: result.Changed, Objects: []result.Object{job}, Assumptions: []result.Assumption{assumption}}
 	}
@@ -69,7 +69,7 @@ func TestPreviewFitsATerminal(t *testing.T) {
 	const folder = "clusters/production/europe-west/applications/shop/"
 	app := result.App{Name: "shop", File: "shop.yaml", Result: result.Changed}
 	for _, name := range []string{"the-frontend-for-customers-in-europe", "the-backend-for-partners-in-europe", "jobs"} {
-		workload := result.Object{ID: manifest.ID{Kind: "Deployment", Name: name}, Change: manifest.Changed, Risks: []syncrisk.Risk{{Kind: syncrisk.Restart}}}
+		workload := result.Object{Kind: "Deployment", Name: name, Change: manifest.Changed, Risks: []syncrisk.Risk{{Kind: syncrisk.Restart}}}
 		app.Objects = append(app.Objects, workload)
 		app.Files = append(app.Files, result.ChangedFile{File: folder + name + "/all.yaml", Change: manifest.Changed, Lines: []result.LineRange{{From: 3, To: 4}}})
 	}
@@ -110,7 +110,7 @@ func TestCommentBeginsWithItsChange(t *testing.T) {
 	previewed := &result.Report{}
 	for _, name := range []string{"dev", "test", "stage", "prod"} {
 		web := result.Object{
-			ID: manifest.ID{Kind: "Deployment", Name: "web"}, Change: manifest.Changed, Fields: []result.Field{{Path: "zone", After: name}},
+			Kind: "Deployment", Name: "web", Change: manifest.Changed, Fields: []result.Field{{Path: "zone", After: name}},
 			Risks: []syncrisk.Risk{{Kind: syncrisk.Restart, Condition: result.IfDeployed}},
 		}
 		assumption := result.Assumption{Kind: result.AssumedApplication, Detail: "something applies the chart " + name + " as it is"}
@@ -126,7 +126,7 @@ func TestCommentBeginsWithItsChange(t *testing.T) {
 
 func TestPreviewHeading(t *testing.T) {
 	object := func(kind string, change manifest.Change, risks ...syncrisk.Risk) result.Object {
-		return result.Object{ID: manifest.ID{Kind: kind, Namespace: "shop", Name: "web"}, Change: change, Fields: []result.Field{{Path: "a"}}, Risks: risks}
+		return result.Object{Kind: kind, Namespace: "shop", Name: "web", Change: change, Fields: []result.Field{{Path: "a"}}, Risks: risks}
 	}
 	changed := func(objects ...result.Object) result.App {
 		return result.App{Name: "shop", Result: result.Changed, Objects: objects}

@@ -35,7 +35,7 @@ func customLeaf(path string, line int, value any, platforms ...any) origin.Leaf 
 	at, _ := values.ParsePath(path)
 	leaf := origin.Leaf{At: at, Shown: at, Path: path, Value: value, Origin: origin.Origin{Layer: origin.Custom, File: "custom.yaml", Line: line}}
 	for _, overridden := range platforms {
-		leaf.Overrides = append(leaf.Overrides, origin.Overridden{Origin: origin.Origin{Layer: origin.Managed}, Value: overridden})
+		leaf.Overrides = append(leaf.Overrides, origin.Overridden{Layer: origin.Managed, Value: overridden})
 	}
 	return leaf
 }
@@ -105,11 +105,11 @@ func TestEditedFile(t *testing.T) {
 func restartedByChecksum() *result.Report {
 	return &result.Report{Apps: []result.App{{Name: "shop/web", File: "web.yaml", Result: result.Changed, Objects: []result.Object{
 		{
-			ID: manifest.ID{Kind: "ConfigMap", Name: "web"}, Change: manifest.Changed,
+			Kind: "ConfigMap", Name: "web", Change: manifest.Changed,
 			Fields: []result.Field{{Path: "data.checksum", Before: `"off"`, After: `"on"`}},
 		},
 		{
-			ID: manifest.ID{Kind: "Deployment", Name: "web"}, Change: manifest.Changed, Risks: []syncrisk.Risk{{Kind: syncrisk.Restart}},
+			Kind: "Deployment", Name: "web", Change: manifest.Changed, Risks: []syncrisk.Risk{{Kind: syncrisk.Restart}},
 			Fields: []result.Field{{Path: `spec.template.metadata.annotations["checksum/config"]`, Before: `"0a1b"`, After: `"2c3d"`}},
 		},
 	}}}}
@@ -117,7 +117,7 @@ func restartedByChecksum() *result.Report {
 
 func editWith(effect *result.Report, findings ...finding.Finding) *appedit.Edits {
 	edited := &origin.Report{App: "shop/web", Change: &origin.Change{File: "custom.yaml", Findings: findings}}
-	after := appedit.App{Rules: appedit.Rules{Config: &config.Config{}}}
+	after := appedit.App{Config: &config.Config{}}
 	return &appedit.Edits{Apps: []*appedit.EditResult{{Report: edited, After: after}}, Effect: effect}
 }
 
@@ -173,7 +173,7 @@ func TestWhatIsNormalIsNoWarning(t *testing.T) {
 
 func TestCauseComesBeforeChanges(t *testing.T) {
 	effect := restartedByChecksum()
-	claim := result.Object{ID: manifest.ID{Kind: "PersistentVolumeClaim", Name: "data"}, Change: manifest.Removed, Risks: []syncrisk.Risk{{Kind: syncrisk.DataLoss}}}
+	claim := result.Object{Kind: "PersistentVolumeClaim", Name: "data", Change: manifest.Removed, Risks: []syncrisk.Risk{{Kind: syncrisk.DataLoss}}}
 	effect.Apps[0].Objects = append(effect.Apps[0].Objects, claim)
 	r := View{}.Edits(editWith(effect))
 	r.Outcome = "Nothing was written."

@@ -19,7 +19,7 @@ func (s *search) readTemplate(ctx context.Context, g *goal) {
 		s.templates[g.template] = template
 	}
 	if template == nil {
-		g.read = templatereads.Field{Place: templatereads.Place{File: g.template}}
+		g.read = templatereads.Field{File: g.template}
 		return
 	}
 	g.read = template.Field(g.objectBefore, g.Path)

@@ -141,7 +141,7 @@ func assignedLeaves(assignments []values.Assignment) (leaves []values.Leaf) {
 // Apply edits the text of an app's custom file. It ignores the app's parsed custom file.
 func (r Request) Apply(ctx context.Context, a inventory.App, text []byte) (*Edit, error) {
 	e := &editor{
-		Edit: &Edit{Override: origin.Override{App: a, Text: text}, Choices: r.Choices, Managed: r.Managed}, request: r,
+		Edit: &Edit{App: a, Text: text, Choices: r.Choices, Managed: r.Managed}, request: r,
 		managed: cmp.Or(a.Managed, &values.Document{}), parser: valuesinput.For(r.Helm), file: cmp.Or(r.File, layout.CustomFile(a.ID)), detector: secret.New(),
 	}
 	e.App.Custom = nil

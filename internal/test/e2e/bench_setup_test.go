@@ -66,7 +66,7 @@ func startBench(b *testing.B, apps int, webhook bool, flags ...string) *bench {
 		f.cluster.Namespace(b, name)
 	}
 	f.cluster.Install(b, []byte(benchOperator))
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "apl-git-config"}, Data: f.git.Secret()}
+	secret := &corev1.Secret{Name: "apl-git-config", Data: f.git.Secret()}
 	_, err := f.cluster.Client.CoreV1().Secrets("apl-secrets").Create(b.Context(), secret, metav1.CreateOptions{})
 	f.check(err)
 	f.charts.Commit(b, "Add the chart", map[string]string{"web/Chart.yaml": "{apiVersion: v2, name: web, version: 1.0.0}\n", "web/values.yaml": benchValues(4)})

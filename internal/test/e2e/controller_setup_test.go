@@ -136,7 +136,7 @@ func (u *unattended) login(namespace, account string) string {
 }
 
 func (u *unattended) createSecret(namespace, name string, labels map[string]string, data map[string][]byte) {
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: labels}, Data: data}
+	secret := &corev1.Secret{Name: name, Labels: labels, Data: data}
 	_, err := u.Client.CoreV1().Secrets(namespace).Create(u.t.Context(), secret, metav1.CreateOptions{})
 	u.check(err)
 }

@@ -136,7 +136,7 @@ func (u *unattended) moveValuesRepo() {
 	u.git = u.nextGit
 	u.git.Git(u.t, "fetch", "--quiet", old.Dir, "main:main")
 	u.registerRepo("moved-values-repo")
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "apl-git-config"}, Data: u.git.Secret()}
+	secret := &corev1.Secret{Name: "apl-git-config", Data: u.git.Secret()}
 	_, err := u.Client.CoreV1().Secrets("apl-secrets").Update(u.t.Context(), secret, metav1.UpdateOptions{})
 	u.check(err)
 	u.operator.change(func() {

@@ -143,7 +143,7 @@ func testRetry(install func(...string) instance) {
 	ctx, quotas := i.t.Context(), i.Client.CoreV1().ResourceQuotas(i.name)
 	failsOnce := func(objects ...string) {
 		none := corev1.ResourceList{"secrets": resource.MustParse("0")}
-		quota, err := quotas.Create(ctx, &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Name: "none"}, Spec: corev1.ResourceQuotaSpec{Hard: none}}, metav1.CreateOptions{})
+		quota, err := quotas.Create(ctx, &corev1.ResourceQuota{Name: "none", Spec: corev1.ResourceQuotaSpec{Hard: none}}, metav1.CreateOptions{})
 		i.check(err)
 		quota.Status = corev1.ResourceQuotaStatus{Hard: none, Used: none}
 		_, err = quotas.UpdateStatus(ctx, quota, metav1.UpdateOptions{})

@@ -2,6 +2,7 @@ package judge
 
 import (
 	"fmt"
+	"maps"
 	"strings"
 )
 
@@ -123,9 +124,7 @@ const genericTemplate = `{{- range .Values.extraObjects }}
 func (c *chart) write(r *repo, a *app, files Files) {
 	files[a.dir+"/Chart.yaml"] = "apiVersion: v2\nname: chart\nversion: 1.0.0\n"
 	defaults := tree{"suffix": "default", "without": "nothing"}
-	for key, value := range c.layers[chartDefaults] {
-		defaults[key] = value
-	}
+	maps.Copy(defaults, c.layers[chartDefaults])
 	var manifests []any
 	for _, it := range a.items {
 		m := it.manifest(r)

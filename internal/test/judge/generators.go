@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
@@ -176,9 +177,7 @@ func (g *mergeGenerator) spec(r *repo, s *set) (tree, parameterNames) {
 
 func (g *mergeGenerator) element(names parameterNames, member string) tree {
 	element := tree{names.name: member}
-	for key, value := range g.overrides[member] {
-		element[key] = value
-	}
+	maps.Copy(element, g.overrides[member])
 	return element
 }
 

@@ -2,6 +2,7 @@ package judge
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
@@ -99,12 +100,8 @@ func (p patch) text() string {
 	// With a target, Kustomize ignores the kind and the name.
 	content := tree{"apiVersion": "v1", "kind": "Any"}
 	meta := tree{"name": "any"}
-	for key, value := range p.change {
-		content[key] = value
-	}
-	for key, value := range asTree(p.change["metadata"]) {
-		meta[key] = value
-	}
+	maps.Copy(content, p.change)
+	maps.Copy(meta, asTree(p.change["metadata"]))
 	content["metadata"] = meta
 	return toYAML(content)
 }

@@ -43,7 +43,7 @@ type literal struct {
 }
 
 func newLiteral(apiVersion, kind, name string, body tree) *literal {
-	return &literal{metadata: metadata{name: name, file: strings.ToLower(kind) + "-" + name + ".yaml"}, apiVersion: apiVersion, kind: kind, body: body}
+	return &literal{name: name, file: strings.ToLower(kind) + "-" + name + ".yaml", apiVersion: apiVersion, kind: kind, body: body}
 }
 
 func (l *literal) manifest(r *repo) tree {

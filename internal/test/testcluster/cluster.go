@@ -117,7 +117,7 @@ func start(t testing.TB, env *envtest.Environment) *Cluster {
 // Namespace creates a namespace.
 func (c *Cluster) Namespace(t testing.TB, name string) {
 	t.Helper()
-	object := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}
+	object := &corev1.Namespace{Name: name}
 	if _, err := c.Client.CoreV1().Namespaces().Create(context.Background(), object, metav1.CreateOptions{}); err != nil {
 		t.Fatalf("make namespace %s: %v", name, err)
 	}

@@ -31,8 +31,7 @@ type envelope struct {
 
 func parseFinding(file string, err error) finding.Finding {
 	f := finding.Finding{Rule: "settings-parse", Severity: finding.Error, File: file, Message: err.Error(), Next: "fix the YAML"}
-	var parse *values.Error
-	if errors.As(err, &parse) {
+	if parse, ok := errors.AsType[*values.Error](err); ok {
 		f.Line, f.Column, f.Message = parse.Line, parse.Column, parse.Message
 	}
 	return f

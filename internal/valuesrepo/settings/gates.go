@@ -76,7 +76,7 @@ func gateIn(list []Gate, id app.ID) (Gate, bool) {
 func Gates() []Gate {
 	var out []Gate
 	for _, row := range gateTable() {
-		for _, text := range strings.Fields(row.releases) {
+		for text := range strings.FieldsSeq(row.releases) {
 			namespace, release, _ := strings.Cut(text, "/")
 			out = append(out, Gate{ID: app.ID{Namespace: namespace, Release: release}, Flags: row.flags})
 		}

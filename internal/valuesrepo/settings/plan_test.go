@@ -3,6 +3,7 @@ package settings_test
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"strings"
 	"testing"
 
@@ -33,9 +34,7 @@ func (r repo) input() settings.Input {
 // with returns the repo with what a plan writes.
 func (r repo) with(p *settings.Plan) repo {
 	out := repo{}
-	for path, text := range r {
-		out[path] = text
-	}
+	maps.Copy(out, r)
 	for _, c := range p.Changes() {
 		if c.Delete {
 			delete(out, c.Path)
@@ -237,9 +236,7 @@ func TestRaw(t *testing.T) {
 
 func (r repo) merge(other repo) repo {
 	out := r.with(&settings.Plan{})
-	for path, text := range other {
-		out[path] = text
-	}
+	maps.Copy(out, other)
 	return out
 }
 

@@ -12,7 +12,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/proof"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -82,7 +81,7 @@ func (s *source) side(ctx context.Context) (proof.Side, error) {
 		return proof.Side{}, err
 	}
 	if release != nil {
-		return proof.Side{Input: helmtemplate.Input{Chart: release.Chart, Rendering: release.Rendering}}, nil
+		return proof.Side{Chart: release.Chart, Rendering: release.Rendering}, nil
 	}
 	documents, err := s.loaded.Render(ctx, render.Options{})
 	return proof.Side{Static: documents}, err

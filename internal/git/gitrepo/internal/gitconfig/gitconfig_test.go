@@ -2,6 +2,7 @@ package gitconfig_test
 
 import (
 	"errors"
+	"maps"
 	"os"
 	"path/filepath"
 	"strings"
@@ -22,7 +23,7 @@ func list(t gittest.T, repo gittest.Repo, args ...string) ([]string, error) {
 		return nil, err
 	}
 	var lines []string
-	for _, item := range strings.Split(strings.TrimSuffix(out, "\x00"), "\x00") {
+	for item := range strings.SplitSeq(strings.TrimSuffix(out, "\x00"), "\x00") {
 		if key, value, ok := strings.Cut(item, "\n"); ok {
 			lines = append(lines, key+"="+value)
 		} else if item != "" {
@@ -165,9 +166,7 @@ func TestLoadErrors(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			for key, value := range test.env {
-				repo.Env[key] = value
-			}
+			maps.Copy(repo.Env, test.env)
 			gitDir := filepath.Join(repo.Dir, ".git")
 			_, err := gitconfig.Load(repo.Lookup, gitDir, "")
 			if !errors.Is(err, gitconfig.ErrSyntax) || strings.Contains(err.Error(), secret) {
