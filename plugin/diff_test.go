@@ -32,8 +32,8 @@ func testDiff(t *testing.T, c *testcluster.Cluster) {
 		"--managed", filepath.Join(recorded, "managed"), "--charts", recorded, "--repo", repo, "--kubeconfig", c.Kubeconfig(t))
 
 	out, err := exec.CommandContext(t.Context(), program(t), "diff", "--repo", repo, "--kubeconfig", c.Kubeconfig(t), "-o", "json").Output()
-	var exit *exec.ExitError
-	if !errors.As(err, &exit) || exit.ExitCode() != 1 {
+	exit, ok := errors.AsType[*exec.ExitError](err)
+	if !ok || exit.ExitCode() != 1 {
 		t.Fatalf("a difference ends with 1: %v", err)
 	}
 	var report compare.Report

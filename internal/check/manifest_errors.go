@@ -73,8 +73,8 @@ func (m *manifestReader) checkSeparators(d stream.Document) {
 }
 
 func (m *manifestReader) unreadable(err error) {
-	var at *values.Error
-	if !errors.As(err, &at) {
+	at, ok := errors.AsType[*values.Error](err)
+	if !ok {
 		at = &values.Error{Line: 1, Column: 1, Message: err.Error()} // not reached
 	}
 	m.broken(position{at.Line, at.Column}, at.Message, true)

@@ -34,10 +34,10 @@ func (s selection) has(file string) bool {
 		if _, ok := slices.BinarySearch(s.paths, file); ok {
 			return true
 		}
-		i := strings.LastIndexByte(file, '/')
-		if i < 0 {
+		folder, _, found := strings.CutLast(file, "/")
+		if !found {
 			return false
 		}
-		file = file[:i]
+		file = folder
 	}
 }

@@ -156,8 +156,8 @@ func (j *schemaCheck) violation(v schema.Violation, top chart.Part, lowest int) 
 
 // refused reports values that Helm rejects before schema validation.
 func (j *schemaCheck) refused(err error, lowest int) {
-	var refused *chart.RefusedError
-	if !errors.As(err, &refused) {
+	refused, ok := errors.AsType[*chart.RefusedError](err)
+	if !ok {
 		refused = &chart.RefusedError{}
 	}
 	f := j.place(lowest, chart.Part{}, []values.Path{refused.Path})

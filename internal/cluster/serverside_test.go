@@ -43,8 +43,8 @@ func testServerSide(t *testing.T, server *testcluster.Cluster) {
 	})
 	t.Run("Conflict", func(t *testing.T) {
 		_, err := client.ServerSideApply(ctx, object("otter"), own, false)
-		var conflict *cluster.ConflictError
-		if !errors.As(err, &conflict) {
+		conflict, ok := errors.AsType[*cluster.ConflictError](err)
+		if !ok {
 			t.Fatalf("got %v", err)
 		}
 		want := []cluster.Conflict{{Manager: "their-tool", Field: "data.a"}, {Manager: "their-tool", Field: "data.b"}}

@@ -193,9 +193,9 @@ func withCommands[T any](text string, parts []T) (advice Advice) {
 	}
 	// The search goes backward, because a cause can quote the command that the advice after it repeats.
 	for _, s := range slices.Backward(steps) {
-		if at := strings.LastIndex(text, s.line()); s.Command != nil && at >= 0 {
-			advice = s.command() + Prose(text[at+len(s.line()):]) + advice
-			text = text[:at]
+		if before, after, found := strings.CutLast(text, s.line()); s.Command != nil && found {
+			advice = s.command() + Prose(after) + advice
+			text = before
 		}
 	}
 	return Prose(text) + advice

@@ -139,8 +139,7 @@ func (u *appCheck) checkSchemas(ctx context.Context) {
 func (u *appCheck) unmergeable(err error) {
 	f := finding.Finding{Rule: "custom-breaks", Severity: finding.Error, File: u.app.Custom.Path,
 		Message: "the new chart rejects the values: " + err.Error(), Next: "fix them before upgrading"}
-	var refused *chart.RefusedError
-	if errors.As(err, &refused) && len(refused.Path) > 0 {
+	if refused, ok := errors.AsType[*chart.RefusedError](err); ok && len(refused.Path) > 0 {
 		f.Message = "the new chart rejects the values: " + refused.Error()
 		u.place(&f, u.custom, refused.Path)
 		u.refused = append(u.refused, refused.Path)

@@ -220,7 +220,7 @@ var label = regexp.MustCompile(`[\w-]+`)
 // outlineOfText replaces each name that differs between the apps by the app's name for the same thing.
 func (r renames) outlineOfText(text string) string {
 	return label.ReplaceAllStringFunc(text, func(name string) string {
-		for prefix := name; ; prefix = prefix[:strings.LastIndex(prefix, "-")] {
+		for prefix := name; ; prefix, _, _ = strings.CutLast(prefix, "-") {
 			if inApp, isRenamed := r.inApp[prefix]; isRenamed {
 				return inApp + name[len(prefix):]
 			}

@@ -17,8 +17,8 @@ import (
 // explain adds the target to an error about it. If the object has no place for a field of its pods, explain also names
 // the app and the command to go on with.
 func (t Target) explain(err error) error {
-	var missing workload.NoFieldError
-	if !errors.As(err, &missing) {
+	missing, ok := errors.AsType[workload.NoFieldError](err)
+	if !ok {
 		return fmt.Errorf("%s: %w", t.Name(), err)
 	}
 	cause := fmt.Errorf("%s of the app %s: %w", t.Name(), t.app.Name, err)

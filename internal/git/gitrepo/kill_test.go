@@ -82,8 +82,7 @@ func startChild(t *testing.T, repo gittest.Repo, what string, step int) *exec.Cm
 func wasKilled(t *testing.T, cmd *exec.Cmd) bool {
 	t.Helper()
 	err := cmd.Wait()
-	var exit *exec.ExitError
-	if errors.As(err, &exit) && exit.ProcessState.Sys().(syscall.WaitStatus).Signaled() {
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.ProcessState.Sys().(syscall.WaitStatus).Signaled() {
 		return true
 	}
 	if err != nil {

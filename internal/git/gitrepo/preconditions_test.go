@@ -49,8 +49,8 @@ func (test readyCase) run(t *testing.T, options ...Option) {
 	if test.want != nil {
 		diff(t, "no file is written", before, tree(t, repo.Dir))
 		diff(t, "no commit is made", head, repo.Git(t, "rev-parse", "HEAD"))
-		var refused *RefusedError
-		if !errors.As(err, &refused) || len(refused.Refusals) == 0 {
+		refused, ok := errors.AsType[*RefusedError](err)
+		if !ok || len(refused.Refusals) == 0 {
 			t.Errorf("error %v must list refusals", err)
 			return
 		}
@@ -403,8 +403,8 @@ func TestReadyReportsAll(t *testing.T) {
 	repo.Git(t, "config", "commit.gpgsign", "true")
 	delete(repo.Env, "GIT_AUTHOR_NAME")
 	err := openTest(t, repo, WithoutGit()).Ready(context.Background(), changes(map[string]string{"b.custom.yaml": "", "a.custom.yaml": ""}))
-	var refused *RefusedError
-	if !errors.As(err, &refused) {
+	refused, ok := errors.AsType[*RefusedError](err)
+	if !ok {
 		t.Fatalf("Ready: %v", err)
 	}
 	var got []string

@@ -39,11 +39,11 @@ func (n Name) isOfRevision(service manifest.Object) bool {
 // Collector returns the OpenTelemetryCollector that the name would come from, and reports whether it has such a form.
 func (n Name) Collector() (manifest.ID, bool) {
 	for _, suffix := range []string{collectorSuffix, allocatorSuffix} {
-		end := strings.LastIndex(n.Name, suffix)
-		if end <= 0 {
+		name, _, found := strings.CutLast(n.Name, suffix)
+		if !found || name == "" {
 			continue
 		}
-		id := manifest.ID{Group: "opentelemetry.io", Kind: "OpenTelemetryCollector", Name: n.Name[:end]}
+		id := manifest.ID{Group: "opentelemetry.io", Kind: "OpenTelemetryCollector", Name: name}
 		for _, mode := range []string{"deployment", "daemonset", "statefulset"} {
 			spec := map[string]any{"mode": mode, "targetAllocator": map[string]any{"enabled": true}}
 			if n.Match(manifest.Object{ID: id, Tree: map[string]any{"spec": spec}}) > 0 {

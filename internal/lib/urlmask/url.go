@@ -92,11 +92,11 @@ func urlCredentials(address string) []string {
 // token. It returns each in three forms: raw, URL-decoded and Basic-encoded.
 func userInfo(text string) []string {
 	const minToken = 16
-	at := strings.LastIndexByte(text, '@')
-	if at < 0 {
+	login, _, found := strings.CutLast(text, "@")
+	if !found {
 		return nil
 	}
-	user, password, _ := strings.Cut(text[:at], ":")
+	user, password, _ := strings.Cut(login, ":")
 	if len(user) < minToken {
 		user = ""
 	}
@@ -104,6 +104,6 @@ func userInfo(text string) []string {
 		plain, _ := url.PathUnescape(s) // empty for a bad escape
 		return plain
 	}
-	basic := base64.StdEncoding.EncodeToString([]byte(unescape(text[:at])))
+	basic := base64.StdEncoding.EncodeToString([]byte(unescape(login)))
 	return []string{user, password, unescape(user), unescape(password), basic}
 }

@@ -82,8 +82,8 @@ func (in *reader) read(documents *stream.Reader) error {
 
 // documentError returns the *values.Error in err, or err itself if it has none.
 func documentError(err error) error {
-	var placed *values.Error
-	if !errors.As(err, &placed) {
+	placed, ok := errors.AsType[*values.Error](err)
+	if !ok {
 		return err
 	}
 	if errors.Is(placed, values.ErrNoMap) {

@@ -210,8 +210,8 @@ func TestReadRefuses(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			names, _, err := readAll(strings.NewReader(tc.text))
-			var placed *values.Error
-			if !errors.As(err, &placed) {
+			placed, ok := errors.AsType[*values.Error](err)
+			if !ok {
 				t.Fatalf("%s: got %v", tc.reason, err)
 			}
 			if placed.Name != "in.yaml" || len(names) != tc.before {

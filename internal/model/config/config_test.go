@@ -326,8 +326,8 @@ secrets:
 	for name, tc := range tests {
 		t.Run(name, func(t *testing.T) {
 			_, err := Parse(fileName, []byte(tc.text))
-			var typed *Error
-			if !errors.As(err, &typed) {
+			typed, ok := errors.AsType[*Error](err)
+			if !ok {
 				t.Fatalf("%s\nParse(...) = %v, want an *Error", tc.reason, err)
 			}
 			if diff := cmp.Diff(tc.want, strings.Split(typed.Error(), "\n")); diff != "" {
@@ -367,8 +367,8 @@ func FuzzParse(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text []byte) {
 		c, err := Parse(fileName, text)
 		if err != nil {
-			var typed *Error
-			if !errors.As(err, &typed) || len(typed.Problems) == 0 || c != nil {
+			typed, ok := errors.AsType[*Error](err)
+			if !ok || len(typed.Problems) == 0 || c != nil {
 				t.Fatalf("Parse(...) = %v, %v: want nil and an *Error with problems", c, err)
 			}
 			for _, p := range typed.Problems {

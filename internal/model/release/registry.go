@@ -118,8 +118,7 @@ func (p *parser) release(at int) (Release, error) {
 	}
 	var e entry
 	if err := json.Unmarshal(raw, &e); err != nil {
-		var kind *json.UnmarshalTypeError
-		if errors.As(err, &kind) && kind.Field != "" {
+		if kind, ok := errors.AsType[*json.UnmarshalTypeError](err); ok && kind.Field != "" {
 			return Release{}, p.errorAt(at, "release field %q is a %s, expected a %s", kind.Field, kind.Value, kind.Type)
 		}
 		return Release{}, p.errorAt(at, "expected an object")

@@ -217,8 +217,8 @@ func TestSchemasThatDoNotCompile(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := schema.Compile("chart", []byte(c.schema))
-			var e *schema.Error
-			if !errors.As(err, &e) || !errors.Is(err, c.kind) {
+			e, ok := errors.AsType[*schema.Error](err)
+			if !ok || !errors.Is(err, c.kind) {
 				t.Fatalf("%s: got %v, want %v", c.reason, err, c.kind)
 			}
 			if c.place != "" && e.Place != c.place {

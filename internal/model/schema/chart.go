@@ -75,8 +75,8 @@ func (c *Cache) validateSchema(ctx context.Context, report *ChartReport, text []
 		found, err = s.Validate(ctx, tree)
 	}
 	if err != nil {
-		var e *Error
-		if !errors.As(err, &e) {
+		e, ok := errors.AsType[*Error](err)
+		if !ok {
 			e = &Error{Message: "the schema cannot be used", Err: ErrInvalid}
 		}
 		named := *e // the cached error has the name of the first chart with this schema

@@ -207,8 +207,7 @@ func (s *Schema) compileError(err error) *Error {
 			e.Next = "Helm does not support lookahead or backreferences; " + reportToVendor
 		}
 	default:
-		var schemaError *jsonschema.SchemaError
-		if errors.As(err, &schemaError) && schemaError.Err != nil {
+		if schemaError, ok := errors.AsType[*jsonschema.SchemaError](err); ok && schemaError.Err != nil {
 			err = schemaError.Err
 		}
 		e.Message += ": " + shorten(strings.ReplaceAll(strings.TrimPrefix(err.Error(), "jsonschema: "), address, ""))

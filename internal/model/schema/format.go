@@ -79,11 +79,10 @@ func isIPv4(s string) bool {
 }
 
 func isEmail(s string) bool {
-	at := strings.LastIndexByte(s, '@')
-	if at < 0 || at > 64 || len(s) > 254 {
+	local, domain, found := strings.CutLast(s, "@")
+	if !found || len(local) > 64 || len(s) > 254 {
 		return false
 	}
-	local, domain := s[:at], s[at+1:]
 	if len(local) > 1 && strings.HasPrefix(local, `"`) && strings.HasSuffix(local, `"`) {
 		if strings.ContainsAny(local[1:len(local)-1], `\"`) {
 			return false

@@ -173,8 +173,8 @@ func TestManyDocuments(t *testing.T) {
 		copies[fmt.Sprintf("d%d.json", i)] = &fstest.MapFile{Data: fmt.Appendf(nil, `{"properties":{"a":{"$ref":"d%d.json"}}}`, i+1)}
 	}
 	_, err := schema.Compile("chart", []byte(`{"$ref":"d0.json"}`), schema.WithDocuments(copies))
-	var e *schema.Error
-	if !errors.As(err, &e) || !strings.Contains(e.Message, "more than 100 documents") {
+	e, ok := errors.AsType[*schema.Error](err)
+	if !ok || !strings.Contains(e.Message, "more than 100 documents") {
 		t.Errorf("got %v", err)
 	}
 }

@@ -107,7 +107,8 @@ func (s *Schema) dependent(path values.Path, location string) []values.Path {
 		return nil
 	}
 	dependent, last := list[len(list)-2], list[len(list)-1]
-	wanted, _ := s.at(location[:strings.LastIndexByte(location, '/')])[dependent].([]any)
+	parent, _, _ := strings.CutLast(location, "/")
+	wanted, _ := s.at(parent)[dependent].([]any)
 	if i := index(last, len(wanted)); i >= 0 {
 		if key, ok := wanted[i].(string); ok {
 			return []values.Path{path.Key(key), path.Key(dependent)}

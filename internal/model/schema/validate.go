@@ -69,8 +69,8 @@ func (s *Schema) validate(ctx context.Context, tree map[string]any, depth int) (
 	if err == nil {
 		return Report{}, nil
 	}
-	var invalid *jsonschema.ValidationError
-	if !errors.As(err, &invalid) {
+	invalid, ok := errors.AsType[*jsonschema.ValidationError](err)
+	if !ok {
 		return Report{}, err
 	}
 	r := reader{schema: s, tree: tree, canceled: func() bool { return ctx.Err() != nil }}

@@ -146,8 +146,8 @@ func (p *Plan) checkWritable(ctx context.Context, in Input) error {
 		if err := ctx.Err(); err != nil {
 			return fmt.Errorf("inspect the repo: %w", err)
 		}
-		var refused *gitrepo.RefusedError
-		if !errors.As(err, &refused) {
+		refused, ok := errors.AsType[*gitrepo.RefusedError](err)
+		if !ok {
 			continue
 		}
 		for _, r := range refused.Refusals {

@@ -183,8 +183,8 @@ func (r *Receipt) dryRun(ctx context.Context, inbox Inbox) error {
 
 // withDenialMessage appends the webhook's message to a denial. That message never quotes a value.
 func withDenialMessage(err error) error {
-	var denial *cluster.DenialError
-	if !errors.As(err, &denial) || denial.Webhook != submission.Webhook {
+	denial, ok := errors.AsType[*cluster.DenialError](err)
+	if !ok || denial.Webhook != submission.Webhook {
 		return err
 	}
 	return fmt.Errorf("%w: %s", err, finding.OneLine(denial.Message))

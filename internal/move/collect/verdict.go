@@ -46,8 +46,8 @@ func parseViolation(line string, severity finding.Severity) finding.Finding {
 		f.Rule, line = m[1], strings.TrimSuffix(line, m[0])
 	}
 	f.Message = line
-	if i := strings.LastIndex(line, "; "); i > 0 {
-		f.Message, f.Next = line[:i], finding.StoredAdvice(line[i+len("; "):])
+	if message, advice, found := strings.CutLast(line, "; "); found && message != "" {
+		f.Message, f.Next = message, finding.StoredAdvice(advice)
 	}
 	return f
 }

@@ -122,8 +122,8 @@ var imageTag = regexp.MustCompile(`^\w[\w.-]{0,127}$`)
 // splitImage splits an image reference. A colon before the last slash belongs to a port.
 func splitImage(image string) (name, tag, digest string) {
 	name, digest, _ = strings.Cut(image, "@")
-	if i := strings.LastIndex(name, ":"); i > strings.LastIndex(name, "/") {
-		return name[:i], name[i+1:], digest
+	if repository, tag, found := strings.CutLast(name, ":"); found && !strings.Contains(tag, "/") {
+		return repository, tag, digest
 	}
 	return name, "", digest
 }

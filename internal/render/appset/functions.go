@@ -81,8 +81,8 @@ func slugify(args ...any) string {
 	if length <= 0 || len(name) <= length {
 		return name
 	}
-	if end := strings.LastIndex(name[:length+1], "-"); end >= 0 {
-		length = end
+	if words, _, found := strings.CutLast(name[:length+1], "-"); found {
+		return words
 	}
 	return name[:length]
 }

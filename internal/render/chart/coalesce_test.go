@@ -183,8 +183,8 @@ func TestRefused(t *testing.T) {
 				"Effective": func() error { _, err := c.Effective(tc.user); return err },
 			} {
 				err := ask()
-				var refused *RefusedError
-				if !errors.As(err, &refused) || refused.Path.String() != tc.want || strings.Contains(err.Error(), "hunter2") {
+				refused, ok := errors.AsType[*RefusedError](err)
+				if !ok || refused.Path.String() != tc.want || strings.Contains(err.Error(), "hunter2") {
 					t.Errorf("%s: %s: %v", tc.reason, what, err)
 				}
 			}

@@ -166,12 +166,11 @@ func place(err error) string {
 }
 
 func parseError(name string, err error) error {
-	text := err.Error()
-	last := strings.LastIndex(text, ": ")
-	if last < 0 {
+	_, cause, found := strings.CutLast(err.Error(), ": ")
+	if !found {
 		return fmt.Errorf("parse error in (%s): %w", name, err)
 	}
-	return fmt.Errorf("parse error at (%s)%s", place(err), text[last:])
+	return fmt.Errorf("parse error at (%s): %s", place(err), cause)
 }
 
 func executionError(err error) error {
