@@ -211,18 +211,20 @@ QUICK_TESTS := 1
 # The packages that take longest start first, so that no core waits for them at the end.
 .PHONY: test
 test: ## Run the tests that need only Go and git, with few random draws, and without most scripts and the dearest tests
-	QUICK_TESTS=$(QUICK_TESTS) $(GO_TEST) -short ./plugin ./internal/git/gitrepo ./internal/move ./...
+	QUICK_TESTS=$(QUICK_TESTS) $(GO_TEST) $(if $(TEST_TAGS),-tags $(TEST_TAGS)) -short ./plugin ./internal/git/gitrepo ./internal/move ./...
 	@test -z '$(QUICK_TESTS)' || echo 'Passed. The next level is .ci/run: it adds the other scripts, the checks, an API server, the race detector and Argo CD.'
 
+# One run builds each package's tests once, and no core waits between two steps.
 .PHONY: test-all
-test-all: ## Run make test with all scripts and the dearest tests
-	@$(MAKE) --no-print-directory test QUICK_TESTS=
+test-all: controlplane ## Run make test with all scripts, the dearest tests, and those that need an API server
+	@hack/tools.sh helm older-helm
+	@$(ASSETS) $(MAKE) --no-print-directory test QUICK_TESTS= TEST_TAGS=apiserver
 
 .PHONY: test-short
 test-short: test
 
 .PHONY: test-apiserver
-test-apiserver: controlplane ## Run the tests that need an API server, which is built on first use
+test-apiserver: controlplane ## Run only the tests that need an API server, with all random draws; the server is built on first use
 	@hack/tools.sh helm older-helm
 	$(ASSETS) hack/run-tests.sh apiserver '' $(GO_TEST)
 
@@ -380,22 +382,15 @@ check-generated: ## Fail when a generated file is not current
 CHECKS := check-fmt check-mod lint vet check-dead check-generated
 
 # Cheap steps come first. check-readme runs the demos.
-CI_STEPS := $(CHECKS) check-readme test-all test-apiserver test-install test-race test-argocd
+CI_STEPS := $(CHECKS) check-readme test-argocd test-all test-install test-race
 
-# test-draws, test-release, test-race-all and test-e2e run all that test-all, test-install, test-race and test-argocd do.
+# test-draws and test-apiserver run all that test-all does. test-release, test-race-all and test-e2e include test-install, test-race
+# and test-argocd.
 FULL_STEPS := $(CHECKS) check-readme test-draws test-apiserver test-release test-race-all test-long check-krew test-e2e test-e2e-older test-pods
 
-# Makes the targets $1 in turn, stops at the first that fails, and ends with the time of each.
+# test-argocd mostly waits, so it runs beside the steps after it. What they share with it is built first, by the target argocd.
 define steps
-@begin=$$(date +%s); times=; failed=; \
-	since() { seconds=$$(($$(date +%s) - $$2)); printf '%-16s %3d:%02d' $$1 $$((seconds / 60)) $$((seconds % 60)); }; \
-	for step in $1; do \
-		echo; echo "==== make $$step"; start=$$(date +%s); \
-		$(MAKE) --no-print-directory $$step || failed=' FAILED'; \
-		times="$$times$$(since $$step $$start)$$failed\n"; \
-		test -z "$$failed" || break; \
-	done; \
-	printf '\n==== minutes:seconds\n%b%s\n' "$$times" "$$(since total $$begin)"; test -z "$$failed"
+@MAKE='$(MAKE)' hack/steps.sh $(patsubst test-argocd,argocd 'test-argocd&',$1)
 endef
 
 .PHONY: check

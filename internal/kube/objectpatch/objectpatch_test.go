@@ -72,6 +72,7 @@ func TestApply(t *testing.T) {
 		"a missing field is set":  {custom, operations, "[{op: replace, path: /spec/port, value: 80}]", "{timeout: 1s, hosts: [a], port: 80}", ""},
 		"a missing parent":        {custom, operations, "[{op: replace, path: /spec/tls/port, value: 80}]", "", "/spec/tls/port"},
 		"a copy, then a change":   {custom, operations, "[{op: copy, from: /spec/hosts, path: /spec/b}, {op: remove, path: /spec/hosts}]", "{timeout: 1s, b: [a]}", ""},
+		"copies that double":      {custom, operations, "[" + strings.Repeat("{op: copy, from: /spec/hosts, path: /spec/hosts/-}, ", 40) + "]", "", "they copy more than"},
 		"a test that fails":       {pod, operations, "[{op: test, path: /spec/containers/0/args/0, value: b}]", "", "test failed"},
 		"a list as the object":    {pod, operations, `[{op: replace, path: "", value: []}]`, "", "replaces the whole object"},
 	} {

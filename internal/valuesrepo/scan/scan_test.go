@@ -10,8 +10,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/scan"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 func TestEachSecretOfSeveralDocumentsIsReportedOnce(t *testing.T) {
@@ -47,5 +49,15 @@ func TestEachSecretOfSeveralDocumentsIsReportedOnce(t *testing.T) {
 				t.Errorf("-want +got\n%s", diff)
 			}
 		})
+	}
+}
+
+func TestRenderedClientIDIsNoSecret(t *testing.T) {
+	doc := fixture.Document(t, "values.yaml", "oidc:\n  clientID: otomi\n  other: heron-12\n")
+	scanner := fixture.Must(scan.New(&config.Config{}, secret.New()))
+	oidc := values.Path{}.Key("oidc")
+	found := scanner.Rendered(app.ID{Namespace: "shop", Release: "web"}, doc.Name, doc, 0, []values.Path{oidc.Key("clientID"), oidc.Key("other")})
+	if len(found) != 1 || found[0].Line != 3 {
+		t.Errorf("want one finding in line 3, got %v", found)
 	}
 }
