@@ -132,7 +132,8 @@ func (s *syncing) creationOf(o manifest.Object) dryrun.Change {
 // binding another role by creating it again, and fails a server-side apply for Force=true.
 func (s *syncing) dependsOnVersion(change dryrun.Change, answer dryrun.Answer) bool {
 	usesServerSide := s.options.ServerSideApply || change.Sync.ServerSide(change.Object)
-	return (usesServerSide && len(answer.Invalid) > 0) || change.Sync.ForcesServerSide(change.Object)
+	isBindingRefused := change.Object["roleRef"] != nil && answer.Refused()
+	return (usesServerSide && (len(answer.Invalid) > 0 || isBindingRefused)) || change.Sync.ForcesServerSide(change.Object)
 }
 
 func (s *syncing) ask(ctx context.Context, e Edit) dryrun.Answer {
