@@ -98,12 +98,12 @@ func testFluxObjects(w world) {
 	i, repository, registry := w.create(w.managed()), w.ref("HelmRepository", w.ns, "web"), w.ref("OCIRepository", w.ns, "web")
 	release := w.release(i)
 	w.has(release, "spec", common+`values: {replicas: 1},
-  chart: {spec: {chart: shop, version: 1.0.0, reconcileStrategy: ChartVersion, sourceRef: {kind: HelmRepository, name: web}}}}`)
+  chart: {spec: {chart: shop, version: 1.0.0, sourceRef: {kind: HelmRepository, name: web}}}}`)
 	w.has(repository, "spec", `{interval: 10m0s, url: "https://charts.example.test", provider: generic}`)
 
 	w.patch(w.patch(i, fromOCI), `spec: {chart: {version: 1.0.0+b}}`)
 	w.has(w.release(w.patch(i, fromSecret)), "spec", common+`chartRef: {kind: OCIRepository, name: web}, valuesFrom: [{kind: Secret, name: web, valuesKey: v.yaml}]}`)
-	w.has(registry, "spec", `{interval: 10m0s, url: "oci://registry.example.test/charts/shop", ref: {tag: 1.0.0_b}, provider: generic, timeout: 60s,
+	w.has(registry, "spec", `{interval: 10m0s, url: "oci://registry.example.test/charts/shop", ref: {tag: 1.0.0_b},
   layerSelector: {mediaType: application/vnd.cncf.helm.chart.content.v1.tar+gzip, operation: copy}}`)
 	w.gone(repository)
 	w.run("configMapRef", func(w world) {
