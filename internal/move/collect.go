@@ -1,6 +1,7 @@
 package move
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -103,14 +104,9 @@ func Collect(ctx context.Context, deps Deps, request CollectRequest) (result Col
 	// even if another has failed. They tend to fail for one cause, so only one error is returned.
 	errCopies := r.publishCopies(ctx, client, request.IsBehind)
 	errMark := plan.Mark(ctx, client, request.NoCommit)
+	errErase := r.eraseAccepted(ctx, client, plan, in.ConfigMaps)
 	errOutcomes := r.recordOutcomes(ctx, client, plan, in.ConfigMaps)
-	switch {
-	case errMark != nil:
-		return result, errMark
-	case errOutcomes != nil:
-		return result, errOutcomes
-	}
-	return result, errCopies
+	return result, cmp.Or(errMark, errErase, errOutcomes, errCopies)
 }
 
 func (r *run) submissionReviewer(request CollectRequest, in collect.Input) inventory.Reviewer {

@@ -112,8 +112,7 @@ func (r *run) copies(ctx context.Context) (map[string]*corev1.ConfigMap, error) 
 	if err != nil {
 		return nil, err
 	}
-	// Without the exceptions of .apl.yaml: they accept a secret for the readers of git, not for all submitters.
-	checker := check.NewCustom(&config.Config{Helm: r.config.Helm}, secret.New(), nil)
+	checker := r.checkerWithoutExceptions()
 	copies := map[string]*corev1.ConfigMap{}
 	for _, path := range paths {
 		place, _ := layout.Parse(path)
@@ -144,6 +143,22 @@ func (r *run) copies(ctx context.Context) (map[string]*corev1.ConfigMap, error) 
 	return copies, nil
 }
 
+// checkerWithoutExceptions ignores the exceptions of .apl.yaml. They accept a secret for the readers of git, not for all submitters.
+func (r *run) checkerWithoutExceptions() *check.Custom {
+	return check.NewCustom(&config.Config{Helm: r.config.Helm}, secret.New(), nil)
+}
+
+// holdsSecret reports whether a checker finds a secret in custom values.
+func holdsSecret(checker *check.Custom, id app.ID, text []byte) bool {
+	_, found := checker.Text(id, submission.Key, text)
+	return slices.ContainsFunc(found, isSecret)
+}
+
+// isSecret reports false for a note, which is about a placeholder.
+func isSecret(f finding.Finding) bool {
+	return f.Rule == check.RuleSecret && f.Severity != finding.Info
+}
+
 // acceptsRenderedSecret reports whether .apl.yaml lets an app have a secret that only a render would find.
 func (r *run) acceptsRenderedSecret(id app.ID) bool {
 	return slices.ContainsFunc(r.config.Secrets, func(e config.Exception) bool { return e.App == id && e.Rule == secret.RuleRendered })
@@ -161,7 +176,6 @@ func withheld(checker *check.Custom, id app.ID, text []byte, filtered bool) stri
 	if doc == nil || !utf8.Valid(text) {
 		return "it is not valid YAML in UTF-8, so it cannot be checked for secrets"
 	}
-	isSecret := func(f finding.Finding) bool { return f.Rule == check.RuleSecret && f.Severity != finding.Info } // A note is a placeholder.
 	if slices.ContainsFunc(found, isSecret) {
 		return "it holds a secret"
 	}

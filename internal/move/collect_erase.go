@@ -46,6 +46,44 @@ func (r *run) eraseSecrets(ctx context.Context, client *cluster.Client, request 
 	return nil
 }
 
+// eraseAccepted removes the values of each collected submission with a secret. An exception of .apl.yaml accepts that secret for the
+// readers of git, and not for all submitters. The list is from before the submissions were marked.
+func (r *run) eraseAccepted(ctx context.Context, client *cluster.Client, plan *collect.Plan, list []corev1.ConfigMap) error {
+	checker := r.checkerWithoutExceptions()
+	for _, s := range plan.Submissions {
+		listed, _ := submission.Read(configMapOf(s, list)) // The plan has reported its faults.
+		isRefused := s.Action == collect.Refused || s.Action == collect.Conflict
+		mayHoldSecret := r.acceptsRenderedSecret(listed.App) || holdsSecret(checker, listed.App, []byte(listed.Text))
+		if isRefused || !mayHoldSecret {
+			continue
+		}
+		err := r.eraseCollected(ctx, client, s, listed.Text)
+		consequence := fmt.Sprintf("ConfigMap %s in namespace %s holds a secret, and must be deleted; cannot erase its values", s.ConfigMap, submission.Namespace)
+		if err := r.warnIfDenied(ignoreOvertaken(err), consequence); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// eraseCollected erases a submission if it still has a text, and git has that text.
+func (r *run) eraseCollected(ctx context.Context, client *cluster.Client, s collect.Submission, text string) error {
+	live, err := client.ConfigMap(ctx, submission.Namespace, s.ConfigMap)
+	if err != nil {
+		return err
+	}
+	read, _ := submission.Read(live)
+	if read.Collected == "" || read.Text != text {
+		return nil
+	}
+	object := erased(s, live)
+	if err := eraseValues(ctx, client, live, object); err != nil {
+		return err
+	}
+	object.Annotations[submission.CollectedAnnotation] = read.Collected // It has no digest, against which a reader could try out passwords.
+	return r.applyOutcome(ctx, client, object)
+}
+
 // erased returns what is left of a submission: its app and its submitter. All other annotations go, because one such as
 // kubectl's last-applied-configuration repeats the values.
 func erased(s collect.Submission, live *corev1.ConfigMap) *corev1.ConfigMap {

@@ -142,6 +142,9 @@ func AwaitOutcome(ctx context.Context, client *cluster.Client, submitted *corev1
 func outcomeOf(live, submitted *corev1.ConfigMap) *Outcome {
 	isErased := live != nil && live.Labels[submission.Label] == erasedLabel
 	if isErased && live.Annotations[submission.ByAnnotation] == submitted.Annotations[submission.ByAnnotation] {
+		if commit := live.Annotations[submission.CollectedAnnotation]; commit != "" {
+			return &Outcome{Commit: commit}
+		}
 		return recordedOutcome(live, "")
 	}
 	if !submission.Is(live) || live.DeletionTimestamp != nil || live.Data[submission.Key] != submitted.Data[submission.Key] {

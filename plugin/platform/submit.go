@@ -115,7 +115,9 @@ func (o *submitOptions) submit(ctx context.Context) error {
 		return err
 	}
 	sent := o.sentRecord(client, o.fileBase)
-	o.request.Continues = sent.digestOf(o.filename)
+	if o.fileBase != "" || o.request.Base == "" { // A base from --repo is newer than any earlier submission.
+		o.request.Continues = sent.digestOf(o.filename)
+	}
 	o.request.DryRun = o.Dry()
 	receipt, err := collect.Submit(ctx, client, o.request)
 	if err != nil {

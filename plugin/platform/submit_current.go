@@ -34,10 +34,11 @@ func (o *submitOptions) printCurrent(ctx context.Context) error {
 // although its comment still names the older version. Without a state directory, the path is "".
 type sentRecord string
 
-// sentRecord returns the record for a version of the app's custom file in this cluster. base is the version's digest.
+// sentRecord returns the record for a version of the app's custom file in this cluster. base is the version's digest, or ""
+// for a file that names none.
 func (o *submitOptions) sentRecord(client *cluster.Client, base string) sentRecord {
 	backups, _ := backup.Folder(o.Env.Lookup)
-	if backups == "" || base == "" {
+	if backups == "" {
 		return ""
 	}
 	name := submission.Digest(client.Host() + "\n" + o.request.App.String() + "\n" + base)

@@ -105,6 +105,9 @@ func Submit(ctx context.Context, inbox Inbox, r Request) (*Receipt, error) {
 	if s.Base == "" || continuesBefore {
 		s.Base = cmp.Or(baseOf(before, r.App, s.By), s.Base)
 	}
+	if before == nil && r.Continues != "" && isErasedOnceCollected(live, s.By) {
+		s.Base = r.Continues
+	}
 	out := &Receipt{Object: s.ConfigMap(), Before: before}
 	out.sent = out.Object.DeepCopy()
 	out.sent.ResourceVersion = cluster.NoVersion
@@ -138,6 +141,12 @@ func readPrevious(ctx context.Context, inbox Inbox, id app.ID) (*submission.Subm
 	}
 	read, _ := submission.Read(live)
 	return read, live, nil
+}
+
+// isErasedOnceCollected reports whether a ConfigMap, which can be nil, is what is left of a user's collected submission with an accepted
+// secret.
+func isErasedOnceCollected(live *corev1.ConfigMap, by string) bool {
+	return live != nil && live.Annotations[submission.CollectedAnnotation] != "" && live.Annotations[submission.ByAnnotation] == by
 }
 
 // baseOf returns the base digest that the same user's previous submission implies: the digest of its text if it was
