@@ -70,6 +70,9 @@ type Merged struct {
 func (a App) Merge(ctx context.Context, key values.Path, managed any) (Merged, error) {
 	override := values.At(a.Custom.Values, key)
 	managed = a.Choices.atMirrors(key, managed)
+	if isUnset(managed) && a.followsDefault(ctx, values.Leaf{Path: key, Value: override}) {
+		return Merged{Value: override, Managed: managed, Base: override, Last: override, override: override, mirrors: a.Choices.mirror[key.String()]}, nil
+	}
 	if a.Choices.HasMirrors(key) && !IsMergeable(override) {
 		return a.mergeImage(ctx, key, managed)
 	}

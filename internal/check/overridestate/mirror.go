@@ -116,10 +116,6 @@ func (a App) isChosenImage(ctx context.Context, key values.Path) (bool, error) {
 func (a App) mergeImage(ctx context.Context, key values.Path, managed any) (Merged, error) {
 	override := values.At(a.Custom.Values, key)
 	m := Merged{Value: override, Managed: managed, Base: override, Last: override, override: override}
-	if isUnset(managed) && a.followsDefault(ctx, values.Leaf{Path: key, Value: override}) {
-		m.mirrors = a.Choices.mirror[key.String()]
-		return m, nil
-	}
 	if isChosen, err := a.isChosenImage(ctx, key); isChosen {
 		return m, err
 	}

@@ -8,17 +8,17 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// A key that the platform does not set can have mirrors too. Its override is then the chart's default image at the mirror, and
+// A key that the platform does not set can have mirrors too. Its override is then the chart's default with its images at the mirror, and
 // follows that default. Git has no history of the defaults, so only the run that changes the chart can move the override on.
 
-// followsDefault reports whether an override is one image that has mirrors, and was written over the chart's default.
+// followsDefault reports whether an override has mirrors, and was written over the chart's default.
 func (a App) followsDefault(ctx context.Context, leaf values.Leaf) bool {
-	_, isText := leaf.Value.(string)
-	isImageAtMirror := isText && !IsMergeable(leaf.Value) && a.Choices.HasMirrors(leaf.Path)
-	if !isImageAtMirror || !isUnset(values.At(a.Managed.Values, leaf.Path)) {
+	isAtMirror := a.Choices.CanFollow(leaf.Path, leaf.Value) && a.Choices.HasMirrors(leaf.Path)
+	if !isAtMirror || !isUnset(values.At(a.Managed.Values, leaf.Path)) {
 		return false
 	}
 	return isUnset(a.Past.Origin(ctx, leaf.Path, leaf.Value).Managed)
@@ -35,9 +35,18 @@ func (a App) FollowingDefaults(ctx context.Context) (overrides []values.Leaf) {
 }
 
 // FollowDefaults returns the new value of each of those overrides whose default image differs between two charts. before and after
-// are the values of these charts without the custom file. An override stays if it is not the old default, as after an edit by hand.
+// are the values of these charts without the custom file. One image stays if it is not the old default, as after an edit by hand. A
+// list or a text keeps such edits, and stays only if they conflict.
 func (a App) FollowDefaults(ctx context.Context, before, after map[string]any) (updates []values.Leaf) {
 	for _, leaf := range a.FollowingDefaults(ctx) {
+		if IsMergeable(leaf.Value) {
+			old, now := a.Choices.atMirrors(leaf.Path, values.At(before, leaf.Path)), a.Choices.atMirrors(leaf.Path, values.At(after, leaf.Path))
+			merged, fits := treediff.Values(old, leaf.Value, now)
+			if fits && IsMergeable(merged) && !same(merged, leaf.Value) {
+				updates = append(updates, values.Leaf{Path: leaf.Path, Value: merged})
+			}
+			continue
+		}
 		old, _ := a.defaultAtMirrors(leaf.Path, before)
 		image, isImage := a.defaultAtMirrors(leaf.Path, after)
 		if isImage && leaf.Value == old && image != old {
@@ -76,6 +85,15 @@ func (j *judge) followedDefault(leaf values.Leaf) Override {
 func (j *judge) overDefault(leaf values.Leaf, defaults map[string]any) Override {
 	shown := j.shownKey(leaf)
 	o := Override{Leaf: leaf, State: Stale, Severity: finding.Warning}
+	if IsMergeable(leaf.Value) {
+		image := j.missedImage(leaf, defaults)
+		if image == "" {
+			return Override{State: Following}
+		}
+		o.Why = "the override lacks the chart's default image at the mirror, which is " + j.detector.Mask(image)
+		o.Next = "put that image into the override, or stop following: " + j.command("--keep", shown)
+		return o
+	}
 	switch image, isImage := j.defaultAtMirrors(leaf.Path, defaults); {
 	case !isImage:
 		o.Why = "the override no longer follows, because the chart has no default image for this key"
@@ -90,15 +108,30 @@ func (j *judge) overDefault(leaf values.Leaf, defaults map[string]any) Override 
 	return o
 }
 
+// missedImage returns an image of a key's default, at its mirror, that a list or a text has only with another tag. It returns "" if
+// there is none.
+func (a App) missedImage(override values.Leaf, defaults map[string]any) string {
+	own := imagesIn(override.Path, override.Value)
+	for _, image := range imagesIn(override.Path, a.Choices.atMirrors(override.Path, values.At(defaults, override.Path))) {
+		isSameRepository := func(other string) bool {
+			return versioned.ReplaceAllString(other, "") == versioned.ReplaceAllString(image, "")
+		}
+		if !slices.Contains(own, image) && slices.ContainsFunc(own, isSameRepository) {
+			return image
+		}
+	}
+	return ""
+}
+
 // mirrorsOfDefault returns the mirrors that turn the chart's default into an override that set registry has seen, or nil if the
-// override is not that one image. It is called on the app before the edit.
+// override is not that default. It is called on the app before the edit.
 func (a App) mirrorsOfDefault(edited values.Leaf, chartDefault any, typed workload.Mirrors) workload.Mirrors {
 	key := edited.Path
 	earlier := a.Choices.mirror[key.String()]
 	base := atMirrors(earlier, key, chartDefault)
 	moved := atMirrors(typed, key, base)
 	switch {
-	case IsMergeable(edited.Value), !same(moved, edited.Value):
+	case !same(moved, edited.Value):
 		return nil
 	case same(moved, base):
 		return earlier

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
@@ -31,6 +32,8 @@ type decision struct {
 	custom  *values.Document // the custom file, if it has values
 	managed *values.Document // the new managed values, once they are planned
 	hidden  []hiddenValue
+	// withNewDefault holds the shown keys of the overrides that have got the change of their default in the new chart.
+	withNewDefault []string
 }
 
 // run plans one release, and checks that plan.
@@ -64,7 +67,9 @@ func (d *decision) review(ctx context.Context) error {
 	}
 	findings, err := d.in.Reviewer.Review(ctx, d.id, d.changes)
 	for _, f := range findings {
-		d.add(f)
+		if f.Rule != overridestate.RuleStale || !slices.Contains(d.withNewDefault, f.Path) {
+			d.add(f)
+		}
 	}
 	return err
 }

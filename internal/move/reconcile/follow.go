@@ -45,6 +45,9 @@ func (d *decision) followOverrides(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if f.blockIfHistoryIsCut(ctx) {
+		return nil
+	}
 	updates, choices := f.app.Follow(ctx, d.managed.Values)
 	updates = append(updates, f.followDefaults(ctx)...)
 	if err := f.planCustomFile(ctx, text, updates); err != nil {
@@ -65,6 +68,23 @@ func (d *decision) followOverrides(ctx context.Context) error {
 	f.report(ctx, updated)
 	f.reportBehindDefaults(ctx)
 	return nil
+}
+
+// blockIfHistoryIsCut blocks the app, and reports true, if the platform changes a followed key whose edits the clone cannot tell. With
+// the new managed value in git, no later run would see that the override lacks this change.
+func (f *follower) blockIfHistoryIsCut(ctx context.Context) bool {
+	for _, key := range f.app.Choices.For(f.app.Custom.Values).Followed() {
+		if !values.Differs(f.app.Managed.Values, f.managed.Values, key) {
+			continue
+		}
+		if _, err := f.app.Merge(ctx, key, values.At(f.managed.Values, key)); err != nil {
+			f.add(finding.Finding{Rule: overridestate.RuleUnknown, Severity: finding.Error, File: layout.CustomFile(f.id),
+				Path:    overridestate.ShownKey(f.detector, key).String(),
+				Message: "the override cannot follow a change of the platform: " + err.Error(),
+				Next:    "use a clone with the whole history: " + finding.Command("git fetch --unshallow")})
+		}
+	}
+	return f.Action == Blocked
 }
 
 // read reports false if there is nothing to follow or report.

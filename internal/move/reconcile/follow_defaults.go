@@ -3,6 +3,7 @@ package reconcile
 import (
 	"context"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -22,7 +23,11 @@ func (f *follower) followDefaults(ctx context.Context) []values.Leaf {
 		return nil
 	}
 	oldDefaults, _ := before.Effective(f.app.Managed.Values) // Without them, the overrides stay, and are reported.
-	return f.app.FollowDefaults(ctx, oldDefaults, f.newDefaults)
+	updates := f.app.FollowDefaults(ctx, oldDefaults, f.newDefaults)
+	for _, update := range updates {
+		f.withNewDefault = append(f.withNewDefault, overridestate.ShownKey(f.detector, update.Path).String())
+	}
+	return updates
 }
 
 // reportBehindDefaults warns of each override that has not got the new chart's default image.
