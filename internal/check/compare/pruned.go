@@ -46,6 +46,8 @@ func pruneRisk(o outcome) string {
 		return "despite helm.sh/resource-policy: keep"
 	case o.id.Kind == "StatefulSet" && o.id.Group == "apps" && claims != nil:
 		return "and a renamed StatefulSet does not reuse its volumes"
+	case artifact.GeneratesSecret(o.live):
+		return "and its generated Secret lost"
 	case artifact.GroupKind{Group: o.id.Group, Kind: o.id.Kind}.HoldsData():
 		return "and its data lost"
 	}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/artifact"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -78,6 +79,8 @@ func deletionRisk(id manifest.ID, tree object) Risk {
 		return Risk{Kind: Prune, Detail: "its claims stay, but a StatefulSet with another name does not get them"}
 	case isVolume && cmp.Or(kubefields.NestedString(tree, "spec", "persistentVolumeReclaimPolicy"), "Retain") == "Retain":
 		return Risk{Kind: Prune, Detail: "its storage stays"}
+	case artifact.GeneratesSecret(tree):
+		return Risk{Kind: DataLoss, Detail: "its generated Secret goes with it, and git has no copy"}
 	case id.Group != argoGroup && dryrun.HoldsData(id):
 		return Risk{Kind: DataLoss}
 	}

@@ -123,12 +123,17 @@ func TestRules(t *testing.T) {
 
 func TestDeletionRisk(t *testing.T) {
 	const volume = "{apiVersion: v1, kind: PersistentVolume, metadata: {name: x}, spec: {}}"
+	const generated = "{apiVersion: external-secrets.io/v1, kind: ExternalSecret, metadata: {name: db}, " +
+		"spec: {target: {creationPolicy: Owner}, dataFrom: [{sourceRef: {generatorRef: {name: password}}}]}}"
 	for object, want := range map[string]string{
 		deployment: "prune",
 		claim:      "data-loss",
 		database:   "prune",
 		volume:     "prune",
 		prometheus: "prune",
+		generated:  "data-loss",
+		strings.Replace(generated, "Owner", "Orphan", 1):                                                             "prune",
+		strings.Replace(generated, "generatorRef", "storeRef", 1):                                                    "prune",
 		strings.Replace(prometheus, "replicas: 2", "persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}", 1): "data-loss",
 		strings.Replace(database, "whenDeleted: Retain", "whenDeleted: Delete", 1):                                   "data-loss",
 		strings.Replace(volume, "{}", "{persistentVolumeReclaimPolicy: Delete}", 1):                                  "data-loss",

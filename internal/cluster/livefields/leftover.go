@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/artifact"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/managedfields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
@@ -164,7 +165,7 @@ func (c removalCheck) leftObject(object Kept) []leftover {
 		left.remedy = bySync
 	case renderer != "":
 		left.remedy = byNothing
-	case dryrun.HoldsData(object.Object), syncrules.KeptByHelm(object.live):
+	case dryrun.HoldsData(object.Object), artifact.GeneratesSecret(object.live), syncrules.KeptByHelm(object.live):
 		left.remedy = byKubectl
 	}
 	return []leftover{left}

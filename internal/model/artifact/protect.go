@@ -2,8 +2,10 @@ package artifact
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -58,6 +60,18 @@ func holdsData() map[GroupKind]bool {
 func (k GroupKind) HoldsData() bool {
 	_, listed := holdsData()[k]
 	return listed
+}
+
+// GeneratesSecret reports whether an object is an ExternalSecret that takes a value from a generator, and whose Secret is deleted with
+// it. No other copy of that value exists, as for the passwords of App Platform from v6.4 on.
+func GeneratesSecret(object map[string]any) bool {
+	isExternalSecret := object["kind"] == "ExternalSecret" && strings.HasPrefix(kubefields.NestedString(object, "apiVersion"), "external-secrets.io/")
+	policy := kubefields.NestedString(object, "spec", "target", "creationPolicy")
+	if !isExternalSecret || (policy != "" && policy != "Owner") {
+		return false
+	}
+	sources := slices.Concat(kubefields.Nested[[]any](object, "spec", "dataFrom"), kubefields.Nested[[]any](object, "spec", "data"))
+	return slices.ContainsFunc(sources, func(source any) bool { return kubefields.NestedMap(source, "sourceRef", "generatorRef") != nil })
 }
 
 // protected reports whether the sync options disable both pruning and deletion.
