@@ -19,6 +19,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/submission"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
 // TestCluster runs what wants a living cluster, one after the other, against one API server.
@@ -145,6 +146,7 @@ func testSameRepo(t *testing.T, c *testcluster.Cluster) {
 			}
 			fromFiles := migrated(t, recorded, append(args, "-f", filepath.Join(recorded, "live"))...)
 			fromCluster := migrated(t, recorded, append(args, "--kubeconfig", c.Kubeconfig(t))...)
+			delete(fromCluster, layout.GuardFile) // Files do not tell which cluster they are from.
 			if diff := cmp.Diff(fromFiles, fromCluster); diff != "" {
 				t.Errorf("(-files +cluster)\n%s", diff)
 			}

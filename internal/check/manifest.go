@@ -42,6 +42,8 @@ type object struct {
 	searched bool
 	// platformApp is true for the Application of a platform app.
 	platformApp bool
+	// isGuard is true for the Namespace that is meant to fail the sync of the root app on other clusters.
+	isGuard bool
 	// For a CRD, these two fields hold the kind that it defines and that kind's scope. They are zero for other objects.
 	defines    artifact.GroupKind
 	namespaced bool

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"path"
 	"regexp"
 	"slices"
 	"sort"
@@ -12,9 +13,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/artifact"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/stream"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/clusterguard"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/scan"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -75,6 +78,7 @@ func (l *documentReader) object(ctx context.Context, item stream.Item) {
 	}
 	l.hasObject = true
 	o := &object{manifest: l.manifest, Identity: identity}
+	o.isGuard = strings.HasPrefix(l.path, path.Dir(layout.GuardFile)+"/") && clusterguard.UIDOf(item.Object) != ""
 	metadata := item.At.Key("metadata")
 	o.begin, o.kind = l.at(item.At, item.Line), l.at(item.At.Key("kind"), item.Line)
 	o.name, o.namespace = l.at(metadata.Key("name"), item.Line), l.at(metadata.Key("namespace"), item.Line)
@@ -99,7 +103,7 @@ func (l *documentReader) object(ctx context.Context, item stream.Item) {
 	if l.application && o.groupKind() == applicationKind() {
 		return
 	}
-	l.serverFields(item, metadata)
+	l.serverFields(o, item, metadata)
 	l.instance(o, item)
 	if _, excluded := l.in.Config.Excluded(o.release); !excluded && l.selected.touches(l.path) {
 		l.judge(ctx, item)
@@ -109,8 +113,12 @@ func (l *documentReader) object(ctx context.Context, item stream.Item) {
 }
 
 // serverFields warns about metadata that the API server assigns. A stale or copied value makes every sync conflict.
-func (l *documentReader) serverFields(item stream.Item, metadata values.Path) {
-	for _, key := range []string{"uid", "resourceVersion", "managedFields"} {
+func (l *documentReader) serverFields(o *object, item stream.Item, metadata values.Path) {
+	keys := []string{"uid", "resourceVersion", "managedFields"}
+	if o.isGuard {
+		keys = keys[1:]
+	}
+	for _, key := range keys {
 		at := metadata.Key(key)
 		if value, _ := values.Lookup(item.Object, at[len(item.At):]); value != nil && value != "" {
 			l.fault(RuleManifest, finding.Warning, l.at(at, item.Line), "metadata."+key+" is set by the API server, so the sync fails", "remove it")

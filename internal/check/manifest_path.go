@@ -72,6 +72,8 @@ func (p *placer) misplaced(o *object) (misplaced, bool) {
 	namespaced, known := p.scopes.Namespaced(kind)
 	id.Namespace = o.home()
 	switch {
+	case o.isGuard:
+		return misplaced{o.kind, "kind", "only one file is updated for a new cluster", p.move(o, layout.GuardFile)}, o.path != layout.GuardFile
 	case o.platformApp:
 		want := layout.Application{Name: id.Name}.Path()
 		return misplaced{o.kind, "kind", "platform Applications have their own folder", p.move(o, want)}, true

@@ -105,7 +105,7 @@ func Rules() []finding.Rule {
 		{ID: RuleDuplicate, Severity: e, Summary: "a resource is defined twice"},
 		{ID: RuleException, Severity: w, Summary: "an exception in .apl.yaml is unused"},
 		{ID: RuleCase, Severity: e, Summary: "two paths differ only in case"},
-		{ID: helmtemplate.RuleHelmVersions, Severity: w, Summary: "Helm 3 and Helm 4 render different objects"},
+		{ID: helmtemplate.RuleHelmVersions, Severity: w, Summary: "an object differs between Helm 3 and Helm 4"},
 		{ID: RuleInline, Severity: e, Summary: "an Application has inline values"},
 		{ID: ruleInstance, Severity: e, Summary: "an ApplicationInstance or Operation would be refused"},
 		{ID: RuleLeftover, Severity: w, Summary: "env/apps still exists next to env/settings/apps.yaml"},

@@ -156,6 +156,21 @@ func (c *Client) repositories(ctx context.Context, namespace string, out *ArgoCD
 	return err
 }
 
+// NamespaceUID returns the uid of a Namespace, or "" if that is missing or may not be read.
+func (c *Client) NamespaceUID(ctx context.Context, name string) (string, error) {
+	what := call{verb: "get", resource: "namespaces", name: name}
+	ctx, cancel := c.request(ctx)
+	defer cancel()
+	namespace, err := c.kubernetes.CoreV1().Namespaces().Get(ctx, name, metav1.GetOptions{})
+	switch err := c.explain(ctx, what, err); {
+	case errors.Is(err, ErrNotFound), errors.Is(err, ErrForbidden):
+		return "", nil
+	case err != nil:
+		return "", err
+	}
+	return string(namespace.UID), nil
+}
+
 // Operator reads the Deployment apl-operator in the namespace apl-operator. A missing Deployment or a forbidden request
 // is reported in the result, not as an error.
 func (c *Client) Operator(ctx context.Context) (Operator, error) {

@@ -20,7 +20,13 @@ func (c *controller) start(ctx context.Context, q queue) error {
 	go c.poll(ctx, q)
 	tick := min(c.Poll, maxTick)
 	go c.repeat(ctx, tick, "cannot report which apps are behind", c.followArrival)
-	go c.repeat(ctx, c.Poll, "cannot report whether apl-operator fails", c.followOperator)
+	go c.repeat(ctx, c.Poll, "cannot report whether apl-operator fails", func(ctx context.Context) error {
+		return c.followOperator(ctx, func() {
+			if len(c.watch.unwrittenSince()) > 0 { // The round has changed no Application, but its end tells about these.
+				q.Add(reconcile.Request{})
+			}
+		})
+	})
 	if c.DryRun {
 		return nil
 	}

@@ -13,7 +13,9 @@ import (
 // TestChartNamesTheMetrics fails for a metric that only the chart has, and for one that the chart does not show.
 func TestChartNamesTheMetrics(t *testing.T) {
 	registry := prometheus.NewRegistry()
-	newMetrics(registry).deadlines.WithLabelValues("shop-web")
+	all := newMetrics(registry)
+	all.deadlines.WithLabelValues("shop-web")
+	all.abandoned.WithLabelValues("shop/web")
 	families, errGather := registry.Gather()
 	rules, errRules := os.ReadFile("../../config/charts/apl/files/apl-controller.rules.yaml")
 	dashboard, errDashboard := os.ReadFile("../../config/charts/apl/files/dashboard.json")

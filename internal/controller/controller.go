@@ -93,6 +93,8 @@ type controller struct {
 	pauser     pauser
 	progress   progress
 	stateMu    sync.Mutex // makes each update of the state one step
+
+	operatorSucceeded time.Time // when the operator's last round ended; only followOperator uses it
 }
 
 // Run runs the controller until ctx ends. It returns an error if it cannot start, or loses the Lease.

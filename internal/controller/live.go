@@ -48,6 +48,7 @@ func (w *watch) store(object *unstructured.Unstructured) {
 	delete(w.live, object.GetName())
 	if a != nil {
 		w.live[a.Name()] = newLiveApp(a)
+		w.noteUnwritten(a)
 	}
 }
 
@@ -89,7 +90,7 @@ func trim(object any) (any, error) {
 	}
 	delete(a.Object, "operation")
 	metadata := kubefields.NestedMap(a.Object, "metadata")
-	keepOnly(kubefields.NestedMap(metadata, "annotations"), argocd.SkipReconcile, argocd.Paused, argocd.Suspended, argocd.Refreshed)
+	keepOnly(kubefields.NestedMap(metadata, "annotations"), argocd.SkipReconcile, argocd.Paused, argocd.Suspended, argocd.Refreshed, argocd.AwaitsOperator)
 	metadata["managedFields"] = slices.DeleteFunc(kubefields.Nested[[]any](metadata, "managedFields"), func(entry any) bool {
 		return kubefields.NestedString(entry, "manager") != liveapps.OperatorManager
 	})

@@ -11,6 +11,7 @@ import (
 type metrics struct {
 	lastSuccess, behind, unknown, blocked, conflicts, pending, suspended, operatorFailing prometheus.Gauge
 
+	abandoned *prometheus.GaugeVec
 	deadlines *prometheus.GaugeVec
 	paused    map[string]bool // the Applications whose deadline is set; guarded by the pauser's lock
 }
@@ -21,7 +22,9 @@ func newMetrics(registry prometheus.Registerer) *metrics {
 	}
 	gauge := func(name, help string) prometheus.Gauge { return promauto.With(registry).NewGauge(options(name, help)) }
 	deadlines := options("pause_deadline_timestamp_seconds", "When the pause or suspension of an Application has to end, or 0 once it has ended.")
+	abandoned := options("app_abandoned", "1 for each moved app that apl-operator no longer writes.")
 	return &metrics{
+		abandoned:       promauto.With(registry).NewGaugeVec(abandoned, []string{"app"}),
 		lastSuccess:     gauge("last_success_timestamp_seconds", "When the last round without an error ended."),
 		behind:          gauge("apps_behind", "Apps for which Argo CD has not synced what apl-operator last wrote, unknown ones included."),
 		unknown:         gauge("apps_unknown", "Apps of which nothing is known, because the last round could not plan."),

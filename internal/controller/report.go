@@ -84,6 +84,7 @@ func (r *round) report(ctx context.Context, failed error) error {
 	if r.planned {
 		r.metrics.blocked.Set(float64(len(r.held)))
 		r.metrics.conflicts.Set(float64(len(r.conflicts())))
+		r.reportAbandoned()
 		r.reportApps(ctx)
 	}
 	a := &r.progress
@@ -120,6 +121,8 @@ func (r *round) reportApps(ctx context.Context) {
 			reason = "OverrideConflict"
 		case f.Rule == ruleNotMoved:
 			reason = "NotMoved"
+		case isAboutAbandoned(f):
+			reason = "Abandoned"
 		case f.Severity == finding.Info:
 			continue
 		}

@@ -160,7 +160,7 @@ func (r *round) reconcile(ctx context.Context, write move.Write) error {
 	r.before, _ = r.watch.apps()
 	request := move.ReconcileRequest{
 		Write: write, Options: reconcile.Options{KeepGoing: true}, Helm: r.helm, RootApp: r.RootApp, SkipArtifacts: true, History: r.clone,
-		GitSecret: argocd.ValuesRepo{URL: r.branch.URL, Revision: r.branch.Revision},
+		GitSecret: argocd.ValuesRepo{URL: r.branch.URL, Revision: r.branch.Revision}, UnwrittenSince: r.watch.unwrittenSince(),
 	}
 	result, err := move.Reconcile(ctx, r.deps(), request)
 	if result.Plan == nil {

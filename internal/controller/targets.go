@@ -2,9 +2,11 @@ package controller
 
 import (
 	"context"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/reconcile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -51,11 +53,13 @@ func filesMissing(a *liveApp) controllerstatus.Lag {
 	return controllerstatus.Lag{Reason: controllerstatus.FilesMissing, Next: next, Message: "it reads git, but the branch has no files for it, as after a force push"}
 }
 
-// notFollowed returns the charts that the operator had written before the plan, and that git still lacks after it.
+// notFollowed returns the charts that the operator had written before the plan, and that git still lacks after it. It has
+// those of the dropped apps too, for which no upgrade brings a chart.
 func (r *round) notFollowed() map[string]pause.Chart {
 	charts := map[string]pause.Chart{}
 	for name, a := range r.before {
-		if a.moved && a.written != (pause.Chart{}) && !a.written.Matches(r.charts[name]) {
+		isDropped := slices.ContainsFunc(r.notes, func(f finding.Finding) bool { return f.Rule == reconcile.RuleDropped && f.App == a.id.String() })
+		if a.moved && a.written != (pause.Chart{}) && (isDropped || !a.written.Matches(r.charts[name])) {
 			charts[name] = a.written
 		}
 	}

@@ -30,8 +30,10 @@ type watch struct {
 	mu sync.Mutex
 	// written has each Application as it was right after apl-operator's last write. The root app can revert a field
 	// within seconds, before a round lists the Applications.
-	written     map[string]*unstructured.Unstructured
-	live        map[string]*liveApp
+	written map[string]*unstructured.Unstructured
+	live    map[string]*liveApp
+	// unwritten has the time of creation of each Application that the operator has not written, as applied.Platform.UnwrittenSince.
+	unwritten   map[string]time.Time
 	resumed     []string  // the Applications whose suspension has ended since takeResumed
 	version     int       // counts changes to live
 	changes     int       // counts changes to the spec of any Application
@@ -41,7 +43,7 @@ type watch struct {
 }
 
 func newWatch(now func() time.Time) *watch {
-	return &watch{now: now, written: map[string]*unstructured.Unstructured{}, live: map[string]*liveApp{}, cancel: func() {}}
+	return &watch{now: now, written: map[string]*unstructured.Unstructured{}, live: map[string]*liveApp{}, unwritten: map[string]time.Time{}, cancel: func() {}}
 }
 
 func newApplication() *unstructured.Unstructured {

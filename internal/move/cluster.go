@@ -8,6 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/preflight"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/clusterguard"
 )
 
 // Reading reports progress: the number of Applications listed so far.
@@ -54,6 +55,10 @@ func (d Deps) ReadFacts(ctx context.Context, client *cluster.Client) (read prefl
 		return read, err
 	}
 	read.Operator, err = client.Operator(ctx)
+	if err != nil {
+		return read, err
+	}
+	read.UID, err = client.NamespaceUID(ctx, clusterguard.Namespace)
 	if err != nil {
 		return read, err
 	}

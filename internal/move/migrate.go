@@ -111,6 +111,9 @@ type migration struct {
 	isRemedyOffered bool
 	// configChanges is set by planHelmSetting.
 	configChanges []gitrepo.Change
+	// clusterUID is "" if the input does not tell which cluster it is from. guardChanges is set by planGuard.
+	clusterUID   string
+	guardChanges []gitrepo.Change
 }
 
 // planMigration opens the repo, reads the inputs and plans the migration. It returns the state of the run and the plan.
@@ -151,7 +154,10 @@ func planMigration(ctx context.Context, deps Deps, request MigrateRequest) (*mig
 	if err != nil {
 		return nil, nil, err
 	}
-	return m, plan, m.planHelmSetting(ctx, plan)
+	if err := m.planHelmSetting(ctx, plan); err != nil {
+		return nil, nil, err
+	}
+	return m, plan, m.planGuard(plan)
 }
 
 // withSameHelmfile returns a copy of deps whose Helmfile function returns the output that m has already read. Running
@@ -222,9 +228,12 @@ func (m *migration) decide(ctx context.Context, plan *migrate.Plan) (decision.De
 // It records the commit in plan, and removes the backup again if nothing was written.
 func (m *migration) apply(ctx context.Context, plan *migrate.Plan) (Written, error) {
 	backup := m.request.Backup
-	files := commit.Plan{Changes: slices.Concat(m.configChanges, plan.Changes()), Message: plan.Message(), Explain: true}
+	files := commit.Plan{Changes: slices.Concat(m.configChanges, m.guardChanges, plan.Changes()), Message: plan.Message(), Explain: true}
 	if len(m.configChanges) > 0 {
 		files.Message += helmRecord
+	}
+	if len(m.guardChanges) > 0 {
+		files.Message += guardRecord
 	}
 	if m.request.SkipCI {
 		files.Message = commit.SkipCI(files.Message)

@@ -65,6 +65,7 @@ func (m *migration) readLive(ctx context.Context, in *migrate.Input) error {
 		return err
 	}
 	in.Releases = client
+	m.clusterUID = in.Cluster.UID
 	in.ArgoCD = in.Cluster.ArgoCD.Version
 	if m.request.Options.Verify != migrate.VerifyManifests {
 		return nil
@@ -109,6 +110,7 @@ func (m *migration) readSnapshot(ctx context.Context, in *migrate.Input) error {
 func (m *migration) useRecording(ctx context.Context, in *migrate.Input, recorded *recording.Cluster) error {
 	in.ArgoCD = recorded.Facts.ArgoCD.Version
 	m.kinds = recorded.Kinds
+	m.clusterUID = recorded.Facts.UID
 	known := m.Facts().Or(recorded.Known())
 	m.KubeVersion, m.APIVersions = known.KubeVersion, known.APIVersions
 	if !m.write.Push {

@@ -7,22 +7,17 @@ import (
 	"maps"
 	"path"
 	"slices"
+	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/check"
-	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/livefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
-	"github.com/kubectl-apl/kubectl-apl/internal/move/publish"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/reconcile"
-	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
-	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -53,6 +48,8 @@ type ReconcileRequest struct {
 	// History is the history of Deps.Repo. If it is set, the run is unattended: it has limited time for charts, and
 	// writes a commit message that names the apps, the keys and the cause.
 	History commit.History
+	// UnwrittenSince is as in applied.Platform.
+	UnwrittenSince map[string]time.Time
 }
 
 // ReconcileResult is the output of Reconcile.
@@ -89,9 +86,11 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 	platform, fromOperator := in.Managed.(*applied.Platform)
 	if fromOperator {
 		platform.Observed = deps.Observed
+		platform.UnwrittenSince = request.UnwrittenSince
+		platform.Round = in.round
 	}
 	review := &reviewer{run: r, helm: request.Helm, flags: request.Objects.Flags, controller: request.History != nil,
-		liveApp: in.liveApp, recorded: in.recorded, newCluster: request.Restore,
+		liveApp: in.liveApp, recorded: in.recorded, newCluster: request.Restore || in.guard.isOfOtherCluster(),
 		chartsLackHistory: request.ChartsLackHistory, acceptedRisks: request.AcceptRisks, acceptedSecrets: request.Options.AcceptSecrets}
 	if deps.Charts != nil {
 		in.Reviewer = review
@@ -113,11 +112,9 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 	}
 	plan.Findings = append(plan.Findings, in.findings...)
 	in.excuseGitHost(plan)
-	if request.Restore {
-		result.Answers, err = r.checkRestore(ctx, in, plan, review)
-		if err != nil {
-			return result, err
-		}
+	result.Answers, err = r.completePlan(ctx, in, plan, review, request.Restore)
+	if err != nil {
+		return result, err
 	}
 	result.Plan = plan
 	result.MissingCharts = review.missing
@@ -212,181 +209,18 @@ func (r *run) checkSettingsCommitted(ctx context.Context) error {
 	return WorkTree{r.repo}.CheckCommitted(files)
 }
 
-// changedApplications returns the Applications whose files a plan changes. If no file changes, it returns all
-// Applications that are not blocked, so that a second run can continue to wait, or confirm what git has.
+// changedApplications returns the Applications whose files a plan changes. If no app changes, it returns all
+// Applications that are not blocked, so that a second run can continue to wait, or confirm what git has. It does so for a new cluster too.
 func changedApplications(plan *reconcile.Plan) (names []string) {
+	isNewCluster := plan.Guard != nil && plan.Guard.Change == reconcile.UpdateFile
 	for _, a := range plan.Apps {
 		if a.Action == reconcile.Blocked {
 			continue // its file may follow the values repo, but the app need not be able to sync
 		}
 		id, _ := app.Parse(a.App) // a plan has only valid ids
-		if len(a.Files) > 0 || plan.Summary.Files == 0 {
+		if len(a.Files) > 0 || !plan.IsBehind() || isNewCluster {
 			names = append(names, id.Name())
 		}
 	}
 	return names
-}
-
-// planInput is the input of a plan, with the findings from reading it.
-type planInput struct {
-	reconcile.Input
-	findings []finding.Finding
-	gitHost  []app.ID // the apps that serve the values repo
-	apps     []*argocd.Application
-	// formerRepos holds the values repos that Application files name, and the flags do not. It is set only without apps.
-	formerRepos []argocd.ValuesRepo
-	recorded    *recording.Cluster // It is nil unless the input is a recording.
-}
-
-func (in *planInput) liveApp(_ context.Context, id app.ID) *argocd.Application {
-	a, _ := argocd.Find(in.apps, id.Name())
-	return a
-}
-
-// reconcileInput reads everything that the plan is made from.
-func (r *run) reconcileInput(ctx context.Context, request ReconcileRequest) (in planInput, err error) {
-	in.Repo = r.repo
-	in.Config = r.config
-	read := r.inputFromOperator
-	if r.Helmfile != nil {
-		read = r.inputFromHelmfile
-	}
-	apps, err := read(ctx, &in)
-	if err != nil {
-		return in, err
-	}
-	if !request.SkipArtifacts {
-		if err := r.reconcileArtifacts(ctx, request, &in.Input, apps); err != nil {
-			return in, err
-		}
-	}
-	if apps == nil {
-		err = r.chooseValuesRepo(ctx, &in, request)
-		return in, err
-	}
-	in.apps = apps
-	in.findValuesRepo(apps, request)
-	in.gitHost = inventory.RootGitHosts(apps, r.repo.ReadFile)
-	in.Live = map[app.ID]bool{}
-	names := map[string]bool{}
-	for _, a := range apps {
-		names[a.Name()] = true
-		if id, err := a.ID(); err == nil {
-			in.Live[id] = true
-		}
-	}
-	for release := range in.Registry.All() {
-		if names[release.ID.Name()] {
-			in.Live[release.ID] = true
-		}
-	}
-	return in, nil
-}
-
-// inputFromHelmfile needs no cluster. It returns the Applications of the snapshot, or nil without one.
-func (r *run) inputFromHelmfile(ctx context.Context, in *planInput) (_ []*argocd.Application, err error) {
-	in.Registry, in.Managed, err = r.Helmfile(ctx)
-	if err != nil {
-		return nil, err
-	}
-	gates, err := settings.Read(r.repo.ReadFile)
-	if err != nil {
-		return nil, err
-	}
-	in.Gate = gates.Gate
-	if r.Snapshot == nil {
-		return nil, nil
-	}
-	snapshot, err := r.Snapshot(ctx)
-	in.recorded = snapshot.Recording
-	return snapshot.Applications, err
-}
-
-// inputFromOperator reads the values that apl-operator has applied, and returns the Applications.
-func (r *run) inputFromOperator(ctx context.Context, in *planInput) ([]*argocd.Application, error) {
-	read := r.repo.HeadFile // the operator never sees a setting that is not committed
-	if r.write.NoCommit {
-		read = r.repo.ReadFile
-	}
-	gates, err := settings.ReadEnabledFlags(read)
-	if err != nil {
-		in.findings = append(in.findings, valuesinput.Unreadable(err, "fix the file; until then, no app counts as disabled"))
-	} else {
-		in.Gate = gates.Gate
-		in.findings = append(in.findings, ignoredFlags(gates, read)...)
-	}
-	apps, operator, err := r.applicationsAndOperator(ctx, in)
-	if err != nil {
-		return nil, err
-	}
-	in.Registry, in.Managed, err = fromApplications(apps, operator)
-	return apps, err
-}
-
-// ignoredFlags warns of each disabled app whose Application stays in git, because the platform may install it anyway.
-func ignoredFlags(flags settings.EnabledFlags, read func(path string) ([]byte, bool, error)) (warnings []finding.Finding) {
-	for _, gate := range settings.Gates() {
-		warning, isIgnored := flags.IgnoredFlag(gate.ID)
-		if !isIgnored {
-			continue
-		}
-		if _, isInGit, _ := read(warning.File); isInGit { // The plan reports a file that cannot be read.
-			warning.Rule = check.RuleOrphanApplication
-			warnings = append(warnings, warning)
-		}
-	}
-	return warnings
-}
-
-// applicationsAndOperator returns a nil operator for a snapshot that is not a recording.
-func (r *run) applicationsAndOperator(ctx context.Context, in *planInput) ([]*argocd.Application, *cluster.Operator, error) {
-	if r.Snapshot != nil {
-		snapshot, err := r.Snapshot(ctx)
-		if err != nil {
-			return nil, nil, err
-		}
-		if snapshot.Recording == nil {
-			return snapshot.Applications, nil, nil
-		}
-		in.recorded = snapshot.Recording
-		return snapshot.Applications, &snapshot.Recording.Facts.Operator, nil
-	}
-	client, err := r.Cluster()
-	if err != nil {
-		return nil, nil, err
-	}
-	apps, err := r.Applications(ctx, client)
-	if err != nil {
-		return nil, nil, err
-	}
-	operator, err := client.Operator(ctx)
-	return apps, &operator, err
-}
-
-// reconcileArtifacts sets in.Artifacts or, if the releases in git cannot be rendered, lists them in in.Unseen.
-func (r *run) reconcileArtifacts(ctx context.Context, request ReconcileRequest, in *reconcile.Input, live []*argocd.Application) error {
-	adopted, err := publish.Adopted(r.repo, in.Registry)
-	if err != nil {
-		return err
-	}
-	var names []string
-	for id := range adopted {
-		names = append(names, id.String())
-	}
-	slices.Sort(names)
-	switch {
-	case request.AddArtifacts:
-		names = nil
-	case len(names) == 0 || !request.Objects.Available():
-		in.Unseen = names
-		return nil
-	}
-	planner := &objectPlanner{run: r, Objects: request.Objects, helm: request.Helm}
-	for _, a := range live {
-		if id, err := a.ID(); err == nil && !adopted[id] { // releases in git may differ from the live ones
-			planner.live = append(planner.live, a)
-		}
-	}
-	in.Artifacts, err = planner.plan(ctx, publish.Input{Registry: in.Registry}, names, in.Managed)
-	return err
 }

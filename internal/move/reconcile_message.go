@@ -70,15 +70,22 @@ func (u *unattended) message(ctx context.Context, plan *reconcile.Plan) (string,
 			change.write(&body, a.Findings, detector)
 		}
 	}
+	if changes == nil {
+		return commit.SkipCI(plan.GuardAction() + "\n"), nil
+	}
 	if more := len(changes) - maxApps; more > 0 {
 		fmt.Fprintf(&body, "* and %d more\n", more)
 	}
 	if i := slices.IndexFunc(changes, appChange.followsRepo); i >= 0 {
 		fmt.Fprintf(&body, "\nThe values repo has moved to %s.\n", changes[i].repo)
 	}
+	if plan.Guard != nil {
+		fmt.Fprintf(&body, "\n%s, in %s.\n", plan.GuardAction(), plan.Guard.Path)
+	}
 	if len(held) > 0 {
 		fmt.Fprintf(&body, "\nHeld back: %s. See kubectl apl status.\n", phrase.List(held, maxKeys))
 	}
+	body.WriteString(plan.Trailers()) // It cannot come last, because of package history.
 	cause, err := u.settingsCommit(ctx)
 	if err != nil {
 		return "", err

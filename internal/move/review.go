@@ -31,7 +31,7 @@ type reviewer struct {
 	flags facts.Flags
 	// submitted is true if the changes are to custom files, and false if they come from the platform.
 	submitted bool
-	// newCluster is true if the changes are for a restore.
+	// newCluster is true if the changes are for a cluster that has never had git's values.
 	newCluster bool
 	// controller is true if no person waits for the run. Its time is limited then, because other commits wait.
 	controller bool

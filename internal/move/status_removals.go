@@ -61,6 +61,18 @@ func AddKeptFields(ctx context.Context, deps Deps, request StatusRequest) error 
 	return nil
 }
 
+// AddUntracked changes a status report, so that an app needs action while a workload runs that it no longer renders. It needs no clone,
+// and also finds what the platform itself has removed.
+func AddUntracked(ctx context.Context, client livefields.Lister, request StatusRequest) error {
+	found, err := livefields.FindUntracked(ctx, client, request.Applications)
+	for i := range request.Report.Apps {
+		if entry := &request.Report.Apps[i]; !entry.Waits {
+			addRemaining(request.Report, entry, livefields.Remaining{Stuck: found[entry.Application]})
+		}
+	}
+	return err
+}
+
 // remainingOf checks one app at the commit that Argo CD has last compared. It skips an app that has another step to take first.
 func (r *reviewer) remainingOf(
 	ctx context.Context, entry *status.App, applications []*argocd.Application, getChecker func() (*livefields.Checker, error),

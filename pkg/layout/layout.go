@@ -17,6 +17,8 @@ const (
 	ManifestsDir = "env/manifests"
 	// ApplicationsDir holds the Application files. Its parent folder is synced by the Application gitops-ns-argocd.
 	ApplicationsDir = NamespacesDir + "/argocd/applications"
+	// GuardFile names the cluster that the managed values were computed for. The root app applies nothing on any other.
+	GuardFile = NamespacesDir + "/argocd/cluster-guard.yaml"
 	// SettingsFile names the platform's version and, on older platforms, the values repo's own URL.
 	SettingsFile = "env/settings/otomi.yaml"
 	// AppsFile records which platform apps are enabled, and their settings.

@@ -159,7 +159,7 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	// Answers has a command to suggest for each override that keeps an old setting.
 	keepsOldSetting := len(result.Answers) > 0
 	if keepsOldSetting {
-		r.Verdict = "Not ready to install: an old setting stays in " + finding.Count(len(result.Answers), "override") + ". " + r.Verdict
+		r.Verdict = "Not ready for the new cluster: an old setting stays in " + finding.Count(len(result.Answers), "override") + ". " + r.Verdict
 	}
 	isInGit := slices.Contains([]move.Status{move.Committed, move.Overtaken, move.Unchanged}, result.Status)
 	if keepsOldSetting && isInGit {
@@ -168,7 +168,7 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 		r.Next = slices.Concat(result.Answers[1:], []finding.Advice{"then run the same command again"})
 	}
 	blocked := result.Status == move.Held || plan.Blocked()
-	differs := o.check && (plan.Summary.Files > 0 || result.OperatorStopped)
+	differs := o.check && (plan.IsBehind() || result.OperatorStopped)
 	return o.Finish(r, plan, blocked || differs || keepsOldSetting, ending)
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/remove"
@@ -75,9 +76,12 @@ func (o *removeOptions) run(ctx context.Context, args []string) error {
 	}
 	in.Cluster = client
 	in.Namespace = o.Connection.Namespace()
+	round := liveapps.ReadOperatorRound(ctx, client)
 	apps, _ := client.Applications(ctx, cluster.ListOptions{Namespace: in.Namespace}) // After an error, the gate is unknown.
-	if o.releases == "" {
-		in.Gates = append(in.Gates, applied.Gate(apps))
+	if platform, err := applied.Read(apps, nil); err == nil && o.releases == "" {
+		platform.Round = round
+		in.Abandoned = platform.Gate(applied.Deleted, applied.Dropped)
+		in.Gates = append(in.Gates, platform.Gate(applied.Unwritten))
 	}
 	o.options.App, err = o.fullName(ctx, args[0], apps)
 	if err != nil {
@@ -119,6 +123,7 @@ func (o *removeOptions) readRepo() (in remove.Input, err error) {
 		return in, fmt.Errorf("read HEAD: %w", err)
 	}
 	in.Repo, in.Gates = repo, append(in.Gates, gates.Gate, remove.Committed(gates.Gate, committed.Gate))
+	in.AlwaysInstalled = gates.AlwaysInstalled
 	registry, err := cli.ReadRegistry(o.releases)
 	if registry != nil {
 		in.Gates = append(in.Gates, remove.FromRegistry(registry, o.releases))

@@ -17,6 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
 	appstatus "github.com/kubectl-apl/kubectl-apl/internal/move/status"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/clusterguard"
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
@@ -100,16 +101,25 @@ func (o *statusOptions) run(ctx context.Context, names []string) error {
 	return o.Finish(o.View().Status(result), result, result.Waiting > 0, cli.Outcome{})
 }
 
-// addKeptFields looks for removed fields in the objects of the apps. It needs a clone and a cluster.
+// addKeptFields looks for removed fields and objects in a cluster. Without a clone, it finds only workloads.
 func (o *statusOptions) addKeptFields(ctx context.Context, result *appstatus.Report) error {
-	clone, hasClone := o.in.Clone.(*gitrepo.Repo)
-	if !hasClone || len(o.filenames) > 0 {
+	if len(o.filenames) > 0 {
 		return nil
 	}
 	deps := o.Deps()
-	deps.Repo = func() (*gitrepo.Repo, error) { return clone, nil }
-	deps.Charts = o.charts.Store
-	return move.AddKeptFields(ctx, deps, move.StatusRequest{Report: result, Applications: o.in.Applications, Helm: o.Helm})
+	request := move.StatusRequest{Report: result, Applications: o.in.Applications, Helm: o.Helm}
+	if clone, hasClone := o.in.Clone.(*gitrepo.Repo); hasClone {
+		deps.Repo = func() (*gitrepo.Repo, error) { return clone, nil }
+		deps.Charts = o.charts.Store
+		if err := move.AddKeptFields(ctx, deps, request); err != nil {
+			return err
+		}
+	}
+	client, err := deps.Cluster()
+	if err != nil {
+		return err
+	}
+	return move.AddUntracked(ctx, client, request)
 }
 
 // readRepo fills o.in with the files and the configuration of the values repo, and with its git history if there is
@@ -142,6 +152,7 @@ func (o *statusOptions) readFiles(ctx context.Context) error {
 	o.in.Operator.Unknown = "the input of -f has only Applications"
 	if recorded != nil {
 		o.in.ArgoCD, o.in.Operator = recorded.Facts.ArgoCD, recorded.Facts.Operator
+		o.in.ClusterUID = recorded.Facts.UID
 	}
 	o.in.Applications, err = o.ReadLiveFiles(ctx, o.filenames)
 	return err
@@ -159,6 +170,10 @@ func (o *statusOptions) readCluster(ctx context.Context) error {
 		return err
 	}
 	o.in.Operator, err = client.Operator(ctx)
+	if err != nil {
+		return err
+	}
+	o.in.ClusterUID, err = client.NamespaceUID(ctx, clusterguard.Namespace)
 	if err != nil {
 		return err
 	}

@@ -108,5 +108,9 @@ func (o *statusOptions) readContext(ctx context.Context, config api.Config, name
 	if err := o.readCluster(ctx); err != nil {
 		return nil, err
 	}
-	return appstatus.New(ctx, o.in)
+	result, err := appstatus.New(ctx, o.in)
+	if err != nil {
+		return nil, err
+	}
+	return result, o.addKeptFields(ctx, result)
 }

@@ -26,6 +26,19 @@ tests:
               summary: Apps are behind apl-operator.
               description: Changes from the console or an upgrade do not reach some apps. Run kubectl apl status.
 
+  - name: the platform has dropped an app
+    interval: 1m
+    input_series:
+      - {series: 'apl_controller_app_abandoned{pod="leader",app="shop/web"}', values: 1+0x20}
+    alert_rule_test:
+      - alertname: AplAppAbandoned
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {app: shop/web, namespace: apl-controller, severity: warning}
+            exp_annotations:
+              summary: apl-operator no longer writes a moved app.
+              description: The platform has deleted or dropped shop/web, which gets no more updates. Run kubectl apl status.
+
   - name: every round fails after the first minute
     interval: 1m
     input_series:

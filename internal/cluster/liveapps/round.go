@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -22,6 +23,8 @@ const (
 type OperatorRound struct {
 	// Running is set during a round, which overwrites the result of the one before.
 	Running bool
+	// Succeeded is the time, by the API server's clock, at which the round ended without an error. It is zero otherwise.
+	Succeeded time.Time
 	// Error is the masked cause of a failure, or "" if the round did not fail.
 	Error string
 	// Unknown says why the ConfigMap could not be read.
@@ -46,6 +49,11 @@ func ReadOperatorRound(ctx context.Context, c configMapReader) OperatorRound {
 		return OperatorRound{Unknown: "ConfigMap " + StateConfigMap + " in namespace " + Namespace + " has no valid state"}
 	}
 	round := OperatorRound{Running: state.Status == "in-progress"}
+	for _, write := range object.ManagedFields {
+		if state.Status == "succeeded" && write.Time != nil && write.Time.After(round.Succeeded) {
+			round.Succeeded = write.Time.Time
+		}
+	}
 	if state.Status == "failed" {
 		round.Error = mask.Message(secret.New(), state.ErrorMessage)
 		if round.Error == "" {

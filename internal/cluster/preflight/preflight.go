@@ -24,6 +24,8 @@ type Facts struct {
 	ArgoCD   cluster.ArgoCD
 	Operator cluster.Operator
 	Projects cluster.Projects
+	// UID identifies the cluster, as in package clusterguard. It is "" if it could not be read, and in the recordings of older versions.
+	UID string `json:",omitempty"`
 }
 
 // Input holds the cluster state and the plan to check.

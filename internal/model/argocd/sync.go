@@ -3,6 +3,7 @@ package argocd
 import (
 	"slices"
 	"strings"
+	"time"
 )
 
 // The annotations with which Argo CD tracks the objects of an Application.
@@ -80,6 +81,12 @@ func (a *Application) Syncing() bool {
 
 // UID returns metadata.uid, or "" if the Application was not read from a cluster.
 func (a *Application) UID() string { return text(a.metadata(), "uid") }
+
+// Created returns the time at which the API server created the Application. It is zero for a manifest.
+func (a *Application) Created() time.Time {
+	created, _ := time.Parse(time.RFC3339, text(a.metadata(), "creationTimestamp"))
+	return created
+}
 
 // ResourceVersion returns metadata.resourceVersion, or "" if the Application was not read from a cluster.
 func (a *Application) ResourceVersion() string { return text(a.metadata(), "resourceVersion") }

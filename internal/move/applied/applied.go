@@ -11,6 +11,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
@@ -100,14 +101,22 @@ type Platform struct {
 	Observed func(name string) *argocd.Application
 	// Unattended is false when a person runs reconcile.
 	Unattended bool
+	// Round is the operator's last round. It is zero unless a cluster was read.
+	Round liveapps.OperatorRound
+	// UnwrittenSince holds, by name, when a watch first saw an Application that the operator has not written since. Unlike the
+	// Application, that survives another deletion. It can be nil.
+	UnwrittenSince map[string]time.Time
 
 	releases map[app.ID]Release
+	// unwritten holds the apps for which IsUnwritten is true.
+	unwritten map[app.ID]*argocd.Application
+	version   string
 }
 
 // Read collects the platform's Applications that have a spec.source. If two have the same identity, the one named
 // namespace-releaseName wins.
 func Read(applications []*argocd.Application, deployment *cluster.Operator) (*Platform, error) {
-	p := &Platform{Operator: deployment, releases: map[app.ID]Release{}}
+	p := &Platform{Operator: deployment, releases: map[app.ID]Release{}, unwritten: map[app.ID]*argocd.Application{}}
 	for _, a := range applications {
 		id, err := a.ID()
 		if class, _ := a.Class(); err != nil || class != argocd.Platform {
@@ -117,7 +126,11 @@ func Read(applications []*argocd.Application, deployment *cluster.Operator) (*Pl
 		if r, ok := Of(a); ok && (!taken || a.Name() == id.Name()) {
 			p.releases[id] = r
 		}
+		if IsUnwritten(a) {
+			p.unwritten[id] = a
+		}
 	}
+	p.version = commonRevision(p.releases)
 	var entries []map[string]any // in the format of helmfile list
 	for id, r := range p.releases {
 		chart := cmp.Or(r.Source.Chart, "../"+r.Source.Path)
@@ -152,17 +165,6 @@ func (p *Platform) Read(id app.ID) (data []byte, name string, err error) {
 // Stopped reports whether the operator is known to be paused or gone. spec.source may then be older than git.
 func (p *Platform) Stopped() bool {
 	return p.Operator != nil && !liveapps.CheckOperator(*p.Operator).Active
-}
-
-// Gate returns a gate for remove. It reports an app as not installed when the operator applies other Applications but
-// owns no field of this one, for example after the root app has recreated it. It never reports an app as installed: the
-// settings may have changed since the operator's last run.
-func Gate(applications []*argocd.Application) func(app.ID) (on, known bool, why string) {
-	owns := func(a *argocd.Application) bool { return slices.ContainsFunc(a.Writes("spec"), byOperator) }
-	return func(id app.ID) (on, known bool, why string) {
-		a, found := argocd.Find(applications, id.Name())
-		return false, found && !owns(a) && slices.ContainsFunc(applications, owns), "apl-operator does not apply it"
-	}
 }
 
 func byOperator(w argocd.Write) bool { return w.Name == liveapps.OperatorManager }

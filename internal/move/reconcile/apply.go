@@ -12,6 +12,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
+const writtenByReconcile = "Written by kubectl apl reconcile."
+
 // Message returns the commit message, which lists the changed inputs and files. Its [ci skip] marker keeps the commit
 // from triggering a run of apl-operator.
 func (p *Plan) Message() string {
@@ -29,7 +31,14 @@ func (p *Plan) Message() string {
 	if n := p.changedArtifacts(); n > 0 {
 		what = append(what, finding.Count(n, "artifact"))
 	}
-	fmt.Fprintf(&b, "Reconcile %s with the platform [ci skip]\n\nWritten by kubectl apl reconcile.\n", strings.Join(what, " and "))
+	subject := "Reconcile " + strings.Join(what, " and ") + " with the platform"
+	if what == nil {
+		subject = p.GuardAction()
+	}
+	fmt.Fprintf(&b, "%s [ci skip]\n\n%s\n", subject, writtenByReconcile)
+	if p.Guard != nil {
+		fmt.Fprintf(&b, "Guard: %s %s\n", p.Guard.Change, p.Guard.Path)
+	}
 	b.WriteString(p.movedRepoLine())
 	for _, input := range p.Inputs {
 		b.WriteString("Changed since: " + input + "\n")
@@ -56,7 +65,7 @@ func (p *Plan) Message() string {
 		b.WriteString("\nArtifacts:\n" + p.Artifacts.Body())
 		writeAccepted(&b, p.Findings)
 	}
-	return b.String()
+	return b.String() + p.Trailers()
 }
 
 // writeAccepted lists the places at which a person has accepted another secret.

@@ -57,17 +57,6 @@ func (p *planner) readDormant() error {
 	return nil
 }
 
-// appliedVersion returns the chart revision that most releases have.
-func (p *planner) appliedVersion() string {
-	counts := map[string]int{}
-	for r := range p.in.Registry.All() {
-		if written, _ := p.applied.Get(r.ID); argocd.CheckRevision(written.Source.TargetRevision) == nil {
-			counts[written.Source.TargetRevision]++
-		}
-	}
-	return mostCommon(counts)
-}
-
 // checkOperator warns when spec.source may be out of date.
 func (p *planner) checkOperator() {
 	if p.applied == nil || p.applied.Operator == nil {
@@ -90,8 +79,8 @@ func (p *planner) checkOperator() {
 	p.plan.Findings = append(p.plan.Findings, f)
 }
 
-// followOperator plans an app from the spec.source that the operator applied. The app counts as disabled only if the
-// settings disable it: a missing Application or spec.source may have been deleted by mistake.
+// followOperator plans an app from the spec.source that the operator applied. The app leaves git only if the settings
+// disable it, or if the operator has deleted it: a missing Application or spec.source may have been deleted by mistake.
 func (d *decision) followOperator(ctx context.Context) error {
 	if d.in.Gate != nil {
 		if on, known, _ := d.in.Gate(d.id); known && !on {
@@ -100,6 +89,17 @@ func (d *decision) followOperator(ctx context.Context) error {
 			}
 			return d.planRemove()
 		}
+	}
+	abandoned, why := d.applied.Abandoned(d.id)
+	switch {
+	case d.file == nil || abandoned == 0:
+	case abandoned == applied.Deleted && d.hasWrittenFile(ctx):
+		return d.planDeleted(why)
+	default:
+		d.warnOfAbandoned(abandoned, why)
+	}
+	if d.file == nil && abandoned == applied.Dropped { // Someone is about to remove the app.
+		return nil
 	}
 	written, found := d.applied.Get(d.id)
 	d.version = written.Source.TargetRevision

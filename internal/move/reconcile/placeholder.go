@@ -5,6 +5,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -33,7 +34,7 @@ func (d *decision) planPlaceholder(ctx context.Context) error {
 	if d.in.Gate == nil || d.applied.Stopped() {
 		return nil
 	}
-	if on, _, _ := d.in.Gate(d.id); !on {
+	if on, _, _ := d.in.Gate(d.id); !on || applied.WasDeleted(ctx, d.log(), d.id) { // Such an app has another switch than the one that we read.
 		return nil
 	}
 	text, _, err := d.readOrFollow(layout.CustomFile(d.id))

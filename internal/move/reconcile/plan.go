@@ -199,7 +199,7 @@ func (p *planner) readSettings() (err error) {
 		return err
 	}
 	if p.applied != nil {
-		p.plan.Version = p.appliedVersion()
+		p.plan.Version = p.applied.Version()
 		return nil
 	}
 	data, found, err := p.in.Repo.ReadFile(layout.SettingsFile)

@@ -64,6 +64,8 @@ type Plan struct {
 	Apps []App `json:"apps"`
 	// Artifacts is the plan for the objects of -artifacts releases. It is nil if they were not checked.
 	Artifacts *publish.Plan `json:"artifacts,omitempty"`
+	// Guard is the change of the file that ties the values to one cluster. It is nil if that file stays as it is.
+	Guard *File `json:"guard,omitempty"`
 	// Findings holds the findings that belong to no entry of Apps.
 	Findings []finding.Finding `json:"findings"`
 	Summary  Summary           `json:"summary"`
@@ -75,6 +77,7 @@ type Plan struct {
 	Pushed string `json:"pushed,omitempty"`
 
 	keepGoing bool
+	guard     []gitrepo.Change
 	movedTo   string // the values repo, if an Application file follows it to another place
 }
 
@@ -90,6 +93,8 @@ type App struct {
 	changes []gitrepo.Change
 	inputs  []string
 	objects []string // what changes in the objects of an -artifacts release
+
+	isDeletedByOperator bool
 }
 
 // MayNeedPause reports whether the plan updates the app's Application file, which names its chart, together with its values.
@@ -124,8 +129,8 @@ func (p *Plan) Blocked() bool {
 // Held reports whether the plan must not be written: it is Blocked, and Options.KeepGoing is not set.
 func (p *Plan) Held() bool { return p.Blocked() && !p.keepGoing }
 
-// Changes returns the file changes in this order: deleted Application files, value files, artifacts, and written
-// Application files. It omits the artifacts if they are blocked.
+// Changes returns the file changes in this order: deleted Application files, value files, artifacts, written
+// Application files, and the guard. It omits the artifacts if they are blocked.
 func (p *Plan) Changes() []gitrepo.Change {
 	var removed, values, applications []gitrepo.Change
 	for i := range p.Apps {
@@ -143,7 +148,32 @@ func (p *Plan) Changes() []gitrepo.Change {
 	if p.Artifacts != nil && !finding.HasError(p.Findings) {
 		values = append(values, p.Artifacts.Changes()...)
 	}
-	return append(append(removed, values...), applications...)
+	return slices.Concat(removed, values, applications, p.guard)
+}
+
+// IsBehind reports whether git lacks something of the platform. A missing guard alone does not count.
+func (p *Plan) IsBehind() bool {
+	if p.Guard != nil && p.Guard.Change == CreateFile {
+		return p.Summary.Files > 1
+	}
+	return p.Summary.Files > 0
+}
+
+// SetGuard adds a change of the guard to the plan.
+func (p *Plan) SetGuard(kind Change, change gitrepo.Change) {
+	p.Guard = &File{Path: change.Path, Change: kind}
+	p.guard = []gitrepo.Change{change}
+	p.Summary.Files = len(p.Changes())
+}
+
+// GuardAction returns what the plan does to the guard, in words for a commit's subject, or "".
+func (p *Plan) GuardAction() string {
+	if p.Guard == nil {
+		return ""
+	}
+	return map[Change]string{
+		CreateFile: "Guard the values against a reinstall", UpdateFile: "Take the values of a new cluster", DeleteFile: "Remove the guard, for a new cluster",
+	}[p.Guard.Change]
 }
 
 func (p *Plan) finish() {

@@ -24,8 +24,8 @@ func (d *decision) canRestore(ctx context.Context, written applied.Release) (boo
 	return d.wasDisabled(ctx)
 }
 
-// wasDisabled reports whether the settings disabled the app in the commit that deleted its Application file. If they
-// did not, a person has deleted the file, as a rollback does.
+// wasDisabled reports whether the settings disabled the app in the commit that deleted its Application file, or that commit followed
+// a deletion by the operator. Otherwise a person has deleted the file, as a rollback does.
 func (d *decision) wasDisabled(ctx context.Context) (bool, error) {
 	file := layout.ApplicationFile(d.id)
 	commit, err := d.in.Repo.LastChange(ctx, file)
@@ -34,6 +34,9 @@ func (d *decision) wasDisabled(ctx context.Context) (bool, error) {
 	}
 	if commit == "" {
 		return false, nil
+	}
+	if applied.WasDeleted(ctx, d.log(), d.id) {
+		return true, nil
 	}
 	gates, err := settings.ReadEnabledFlags(func(path string) ([]byte, bool, error) { return d.in.Repo.FileAt(ctx, commit, path) })
 	if err != nil {

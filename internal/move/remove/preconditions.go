@@ -28,12 +28,18 @@ func (p *Plan) checkPreconditions(ctx context.Context) error {
 	if err := p.checkGit(ctx, severity); err != nil {
 		return err
 	}
-	known := p.checkGates(severity)
+	isAbandoned := false
+	if p.in.Abandoned != nil {
+		_, isAbandoned, _ = p.in.Abandoned(p.id)
+	}
+	known := isAbandoned || p.checkGates(severity)
 	if err := p.checkParents(ctx, severity); err != nil {
 		return err
 	}
-	if err := p.checkOperator(ctx, severity, known); err != nil {
-		return err
+	if !isAbandoned {
+		if err := p.checkOperator(ctx, severity, known); err != nil {
+			return err
+		}
 	}
 	p.checkFieldManagers()
 	if p.options.Orphan {
@@ -117,6 +123,13 @@ func (p *Plan) checkGates(severity finding.Severity) (known bool) {
 		if ok && on {
 			p.add(severity, RuleGate, "the app is still enabled: "+why, "disable it in the platform settings first")
 		}
+	}
+	if known || p.in.AlwaysInstalled == nil {
+		return known
+	}
+	_, known, why := p.in.AlwaysInstalled(p.id)
+	if known {
+		p.add(severity, RuleGate, "the app is still enabled: "+why, "keep the app; if your platform lacks it, pass --releases (helmfile list --output json)")
 	}
 	return known
 }

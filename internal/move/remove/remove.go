@@ -53,6 +53,9 @@ type Input struct {
 	Repo    Repo
 	// Gates may be empty. The removal is blocked if any gate reports the app as enabled.
 	Gates []Gate
+	// Abandoned knows the apps that apl-operator has deleted or dropped, whatever Gates say. AlwaysInstalled counts only if no other
+	// gate knows the app. Both can be nil.
+	Abandoned, AlwaysInstalled Gate
 	// Namespace is Argo CD's namespace. It must be argocd.Namespace.
 	Namespace string
 }

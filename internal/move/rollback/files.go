@@ -9,13 +9,18 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/backup"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
 // paths returns the app's files, in the order in which to remove them.
 func (a *App) paths() []string {
+	if a.Action == actionAbandoned { // Its Application reads the value files for as long as it exists.
+		return []string{layout.ApplicationFile(a.id)}
+	}
 	return []string{layout.ApplicationFile(a.id), layout.ManagedFile(a.id), layout.CustomFile(a.id), settings.OverridesFile(a.id)}
 }
 
@@ -74,6 +79,28 @@ func (p *Plan) planFileRemoval() error {
 				p.changes = append(p.changes, gitrepo.Change{Path: path, Delete: true})
 			}
 		}
+	}
+	return nil
+}
+
+// planGuardRemoval plans to delete the guard if no app stays in git.
+func (p *Plan) planGuardRemoval(ctx context.Context) error {
+	repo, isClone := p.in.Repo.(*gitrepo.Repo)
+	if !isClone {
+		return nil
+	}
+	files, err := repo.HeadFiles(ctx, "env")
+	if p.options.WorkTree {
+		files, err = repo.List("env")
+	}
+	if err != nil {
+		return fmt.Errorf("list the files of the values repo: %w", err)
+	}
+	moved, _ := inventory.AppsWithValues(files)
+	stays := func(id app.ID) bool { return !slices.Contains(p.Files, layout.ApplicationFile(id)) }
+	if slices.Contains(files, layout.GuardFile) && !slices.ContainsFunc(moved, stays) && len(p.Apps) > 0 {
+		p.Files = append(p.Files, layout.GuardFile)
+		p.changes = append(p.changes, gitrepo.Change{Path: layout.GuardFile, Delete: true})
 	}
 	return nil
 }

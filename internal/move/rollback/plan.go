@@ -64,6 +64,9 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	if err := p.planFileRemoval(); err != nil {
 		return nil, err
 	}
+	if err := p.planGuardRemoval(ctx); err != nil {
+		return nil, err
+	}
 	if p.pushes() {
 		if err := p.keepFolder(ctx); err != nil {
 			return nil, err
@@ -181,6 +184,9 @@ func (p *Plan) planApp(ctx context.Context, a *App) error {
 		return nil
 	}
 	if err != nil {
+		return err
+	}
+	if isAbandoned, err := p.leaveAbandoned(ctx, a, live); isAbandoned || err != nil {
 		return err
 	}
 	if err := p.decide(a, live); err != nil {

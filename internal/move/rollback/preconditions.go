@@ -18,7 +18,8 @@ import (
 // files are in git. Once they are gone, the operator may keep running: it applies the inline form that the rollback
 // restores.
 func (p *Plan) checkPreconditions(ctx context.Context, a *App) error {
-	if a.Action == Refused || a.Action == actionDisabled || a.Action == Restored && !p.pushes() {
+	changesNoApplication := a.Action == actionDisabled || a.Action == actionAbandoned || (a.Action == Restored && !p.pushes())
+	if a.Action == Refused || changesNoApplication {
 		return nil
 	}
 	root, err := liveapps.Get(ctx, p.in.Cluster, p.in.Namespace, p.RootApp)

@@ -28,7 +28,7 @@ func (p *Plan) pushes() bool { return p.in.Await != nil }
 func (p *Plan) applyGitFirst(ctx context.Context, onStep func(a *App, s Step)) error {
 	var applications, valueFiles []gitrepo.Change
 	for _, change := range p.changes {
-		if strings.HasPrefix(change.Path, layout.ApplicationsDir+"/") {
+		if strings.HasPrefix(change.Path, layout.ApplicationsDir+"/") || change.Path == layout.GuardFile {
 			applications = append(applications, change)
 		} else {
 			valueFiles = append(valueFiles, change)
@@ -41,7 +41,7 @@ func (p *Plan) applyGitFirst(ctx context.Context, onStep func(a *App, s Step)) e
 	}
 	p.rootHasRead = true
 	for i := range p.Apps { // include restored apps: the root app may have reapplied their files after planning
-		if p.Apps[i].Action == actionDisabled {
+		if p.Apps[i].Action == actionDisabled || p.Apps[i].Action == actionAbandoned {
 			continue
 		}
 		if err := p.restore(ctx, &p.Apps[i], onStep); err != nil {

@@ -8,6 +8,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/preflight"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/clusterguard"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -25,6 +27,7 @@ func (r *reporter) update(ctx context.Context, id app.ID, found repoApp) error {
 	if live := r.live[id]; live != nil {
 		result.arrival = r.judge.Of(ctx, live)
 	}
+	result.isGone = r.live[id] == nil && !r.written[id.Name()] && applied.WasDeleted(ctx, r.log(), id)
 	if result.arrival.State == synced.Refused {
 		result.wayBack = r.wayBack(ctx, id, r.live[id])
 	}
@@ -71,6 +74,7 @@ func (r *reporter) classify(id app.ID, result entry) entry {
 	paused := r.paused(live)
 	held := r.held(id)
 	disabled := r.disabled(id, e)
+	abandoned := r.abandonment(id, e)
 	otherRepo := r.otherRepo(live)
 	doubt := r.doubt(live, result.arrival, result.wayBack)
 	lag := r.lag(id, live)
@@ -83,12 +87,18 @@ func (r *reporter) classify(id app.ID, result entry) entry {
 		stage = paused
 	case held.waits:
 		stage = held
+	case r.isOtherCluster && !e.readsGit() && (e.file || r.in.Repo == nil):
+		stage = reason{codeOtherCluster, "it runs without its overrides until git has this cluster's values", r.guardCommand(), true}
 	case otherRepo.waits:
 		stage = otherRepo
 	case result.oldClone.waits:
 		stage = result.oldClone
 	case lag.code == controllerstatus.FilesMissing || lag.code == controllerstatus.RepoDiffers: // Argo CD's errors are only their effect.
 		stage = lag
+	case result.isGone:
+		stage = reason{codeDisabled, "apl-operator has deleted it; its value files stay in git", "", false}
+	case abandoned.waits && !disabled.waits && !isExcluded:
+		stage = abandoned
 	case disabled.why != "" && !isExcluded:
 		stage = disabled
 	case paused.waits:
@@ -159,7 +169,7 @@ func (r *reporter) needsAction(f finding.Finding, anyMoved bool) bool {
 		return r.wanted == nil || anyMoved
 	case preflight.RulePaused:
 		return f.Severity != finding.Info && anyMoved
-	case ruleOperatorFailing: // No app gets what the settings say.
+	case ruleOperatorFailing, clusterguard.RuleOther: // No app gets what the settings or its overrides say.
 		return true
 	case preflight.RuleRootStalls: // The operator always sets the options that can stall a root app, so wait for a stall.
 		hasStalled := r.rootFailure.IsStall()

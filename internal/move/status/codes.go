@@ -22,6 +22,8 @@ const (
 	codeServesValuesRepo controllerstatus.Reason = "ServesValuesRepo"
 	codeLeftoverSource   controllerstatus.Reason = "LeftoverSource"
 	codeReverted         controllerstatus.Reason = "Reverted"
+	codeAbandoned        controllerstatus.Reason = "Abandoned"
+	codeOtherCluster     controllerstatus.Reason = "OtherCluster"
 	codeNoApplication    controllerstatus.Reason = "NoApplication"
 
 	codeFilesUnreadable  controllerstatus.Reason = "FilesUnreadable"

@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -36,6 +37,10 @@ type reporter struct {
 	wanted map[app.ID]bool
 	// gate reports whether the settings enable an app. It is nil without a repo.
 	gate func(app.ID) (on, known bool, why string)
+	// applied holds what apl-operator has applied. It is nil until it is needed, and again once an Application has changed.
+	applied *applied.Platform
+	// isOtherCluster is true if the guard keeps the root app from applying anything.
+	isOtherCluster bool
 	// release caches releaseCommand until an Application changes.
 	release finding.Advice
 	// gitHost holds the apps that serve the values repo.
@@ -66,6 +71,8 @@ type entry struct {
 	cloneIsBehind bool
 	// arrival is what the app's sync status is worth.
 	arrival synced.Verdict
+	// isGone is true if the operator has deleted the app, and only its value files are left.
+	isGone bool
 	// wayBack says how to undo a change that is refused.
 	wayBack finding.Advice
 	// oldClone explains that the clone is of a repo or branch that Argo CD has left.
@@ -101,6 +108,7 @@ func newReporter(ctx context.Context, in Input) (*reporter, error) {
 	if err := r.listApplicationFiles(ctx); err != nil {
 		return nil, err
 	}
+	r.checkGuard()
 	ids := map[app.ID]bool{}
 	for _, a := range in.Applications {
 		if id, ok := platformID(a); ok {

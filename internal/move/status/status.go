@@ -113,6 +113,8 @@ type Input struct {
 	Operator cluster.Operator
 	// OperatorRound is the result of apl-operator's last round. It is zero if no cluster was read.
 	OperatorRound liveapps.OperatorRound
+	// ClusterUID is as in preflight.Facts.
+	ClusterUID string
 	// Controller is the state of apl-controller, or nil if no cluster was read.
 	Controller *controllerstatus.Summary
 	// RootApp is the name of the root app, and Namespace is Argo CD's namespace.

@@ -42,6 +42,7 @@ func (w *Watch) Begin(ctx context.Context, apps []*argocd.Application) (*Report,
 func (w *Watch) Change(ctx context.Context, a *argocd.Application, gone bool) (*Report, error) {
 	before := maps.Clone(w.r.apps)
 	w.r.release = ""
+	w.r.applied = nil
 	if a.Name() == w.in.RootApp && a.Namespace() == w.in.Namespace {
 		w.r.setRoot(a, nil)
 		if gone {

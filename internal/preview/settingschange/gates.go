@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -25,6 +26,8 @@ type flag struct {
 type gate struct {
 	flags []flag
 	needs *flag // if this is set and off, helmfile does not list the release
+	// isUncertain is true if the platform's version may not read the flags.
+	isUncertain bool
 }
 
 // reading is the state of a flag or a gate. It is assumed if it rests on a default, which can differ between versions.
@@ -34,7 +37,7 @@ type reading struct{ on, assumed bool }
 func disabledReleases(base, work *side) []Deletion {
 	before, _ := base.assemble(base) // A file that cannot be loaded is listed as not compared.
 	after, _ := work.assemble(base)
-	gates := knownGates(base, work)
+	gates := knownGates(base, work, kubefields.NestedString(after, "otomi", "version"))
 	var deleted []Deletion
 	for _, id := range sortedIDs(gates) {
 		g := gates[id]
@@ -81,8 +84,8 @@ func (s *side) readFile(name string) (data []byte, found bool, err error) {
 	return data, err == nil, err
 }
 
-// knownGates returns the gates of the platform's releases, of each team's, and of the other apps in git.
-func knownGates(base, work *side) map[app.ID]gate {
+// knownGates returns the gates of the releases of a platform version, of each team's, and of the other apps in git.
+func knownGates(base, work *side, version string) map[app.ID]gate {
 	gates := map[app.ID]gate{}
 	for _, file := range base.inGit {
 		id, err := file.application.ID()
@@ -92,8 +95,8 @@ func knownGates(base, work *side) map[app.ID]gate {
 			gates[id] = gate{flags: []flag{enabledFlag(name)}}
 		}
 	}
-	for _, listed := range settings.Gates() {
-		var g gate
+	for _, listed := range settings.GatesOf(version) {
+		g := gate{isUncertain: listed.IsUncertain}
 		for _, f := range listed.Flags {
 			g.flags = append(g.flags, platformFlag(f))
 		}
@@ -148,7 +151,7 @@ func platformFlag(f settings.Flag) flag {
 	name := f.Path[0].Key
 	return flag{
 		Flag: f, file: appFile(name), inFile: slices.Concat(spec, f.Path[1:]),
-		byDefault: slices.Contains([]string{"git-server", "metrics-server", "prometheus"}, name),
+		byDefault: slices.Contains([]string{"git-server", "metrics-server", "prometheus", "sealed-secrets"}, name),
 	}
 }
 
@@ -194,7 +197,10 @@ func (g gate) deletion(id app.ID, before, after map[string]any, work *side, assu
 	} else if f.read(after).assumed {
 		d.Why = f.String() + " is removed, and is off by default"
 	}
-	if assumed {
+	switch {
+	case g.isUncertain:
+		d.Condition = "if the platform's version reads that flag"
+	case assumed:
 		d.Condition = "if the platform has the defaults of apl-core v6"
 	}
 	return d

@@ -97,6 +97,9 @@ func (v View) Reconcile(plan *reconcile.Plan) *report.Report {
 			files.Row(string(f.Change), f.Path)
 		}
 	}
+	if plan.Guard != nil {
+		files.Row(string(plan.Guard.Change), plan.Guard.Path)
+	}
 	for _, input := range plan.Inputs {
 		inputs.Line("Changed input: %s", input)
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/status"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/clusterguard"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -32,6 +33,9 @@ func (v View) Status(s *status.Report) *report.Report {
 		verdict = "Action needed for " + finding.Count(len(waiting), "app") + ". "
 	case pull == nil:
 		verdict = "No action needed. "
+	}
+	if slices.ContainsFunc(s.Findings, func(f finding.Finding) bool { return f.Rule == clusterguard.RuleOther }) {
+		verdict = "Action needed: " + clusterguard.OtherCluster + ". "
 	}
 	if pull != nil {
 		verdict += "The clone is behind its remote: pull. "

@@ -5,7 +5,6 @@ package e2e
 import (
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -89,14 +88,8 @@ func TestController(t *testing.T) {
 	}
 
 	for name, events := range lives {
-		var life []watch.EventType
-		for _, event := range events() {
-			if event.Type != watch.Modified {
-				life = append(life, event.Type)
-			}
-		}
-		if !slices.Equal(life, []watch.EventType{watch.Added, watch.Deleted}) {
-			t.Errorf("%s must be deleted once, and stay gone; its events are %v", name, life)
+		if err := hasLife(events(), watch.Added, watch.Deleted); err != nil {
+			t.Errorf("%s must be deleted once, and stay gone: %v", name, err)
 		}
 	}
 	u.waitUntilSynced()

@@ -22,8 +22,10 @@ import (
 	"k8s.io/client-go/kubernetes"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -53,6 +55,10 @@ type operator struct {
 	lastRound  time.Time
 	// postHook runs once, in the next round, as the post hook of hookApp does in an upgrade. It can be nil.
 	postHook func(context.Context) error
+	// globalHook runs once, in the next round, right after the Applications are written. It waits for nothing, and can be nil.
+	globalHook func(context.Context) error
+	// switchedOff holds the Applications that a setting disables which is not their own flag.
+	switchedOff []string
 	// derive returns the values that a release gets from the settings of a commit, besides its recorded ones. It can be nil.
 	derive func(ctx context.Context, commit, name string) (map[string]any, error)
 	// slowFor names an Application that the operator writes only once it exists: the controller wins the race for it.
@@ -104,9 +110,31 @@ func (o *operator) poll(ctx context.Context) error {
 	if o.seen = head; !due {
 		return nil
 	}
-	err = o.round(ctx, head)
+	if err := o.reportState(ctx, "in-progress"); err != nil {
+		return err
+	}
+	if err := o.round(ctx, head); err != nil {
+		return err
+	}
+	err = o.reportState(ctx, "succeeded")
 	o.applied, o.lastRound = head, time.Now()
 	return err
+}
+
+// reportState writes the ConfigMap apl-operator-state, if its namespace exists.
+func (o *operator) reportState(ctx context.Context, status string) error {
+	state := phrase.JSON(map[string]any{"status": status, "timestamp": time.Now().Format(time.RFC3339Nano)})
+	object := corev1.ConfigMap(liveapps.StateConfigMap, liveapps.Namespace).WithData(map[string]string{"state": state})
+	_, err := o.client.CoreV1().ConfigMaps(liveapps.Namespace).Apply(ctx, object, metav1.ApplyOptions{FieldManager: "apl-operator", Force: true})
+	if apierrors.IsNotFound(err) {
+		return nil
+	}
+	return err
+}
+
+// drop takes a release out of helmfile's list. The caller holds the lock.
+func (o *operator) drop(name string) {
+	o.releases = slices.DeleteFunc(o.releases, func(app *unstructured.Unstructured) bool { return app.GetName() == name })
 }
 
 func (o *operator) round(ctx context.Context, commit string) error {
@@ -125,6 +153,12 @@ func (o *operator) round(ctx context.Context, commit string) error {
 	}
 	for _, release := range o.releases {
 		if err := o.applyRelease(ctx, commit, tag, release.DeepCopy()); err != nil {
+			return err
+		}
+	}
+	if hook := o.globalHook; hook != nil {
+		o.globalHook = nil
+		if err := hook(ctx); err != nil {
 			return err
 		}
 	}
@@ -190,7 +224,8 @@ func (o *operator) applyRelease(ctx context.Context, commit, tag string, app *un
 	if err != nil {
 		return err
 	}
-	if settings["enabled"] == false || settings["enabled"] == nil && slices.Contains(o.optional, app.GetName()) {
+	isOffByDefault := settings["enabled"] == nil && slices.Contains(o.optional, app.GetName())
+	if settings["enabled"] == false || isOffByDefault || slices.Contains(o.switchedOff, app.GetName()) {
 		return o.delete(ctx, app.GetName())
 	}
 	if app.GetName() == o.slowFor {

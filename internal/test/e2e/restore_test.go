@@ -24,8 +24,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/clusterguard"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -38,14 +40,8 @@ const (
 // It then restores one database there.
 func TestRestore(t *testing.T) {
 	inParallel(t)
-	u := &unattended{
-		git:    gitserver.Start(t, gitserver.Options{User: "otomi-admin", Password: gitPassword}),
-		charts: gitserver.Start(t, gitserver.Options{}),
-	}
-	u.platform = newPlatform(t)
-	u.showVersion()
+	u := startAfterLoss(t)
 	defer u.logApplicationsIfFailed()
-	u.makeLostRepo()
 
 	// The steps before the installation need no cluster.
 	u.run(`cd values; sed -i s/` + lostDomain + `/restored.example.test/ env/settings/cluster.yaml
@@ -88,6 +84,57 @@ func TestRestore(t *testing.T) {
 	}
 
 	u.restoreOneDatabase()
+}
+
+// TestReinstall installs a moved platform again, without preparing its repo. The guard has to keep git's old values away.
+func TestReinstall(t *testing.T) {
+	inParallel(t)
+	u := startAfterLoss(t)
+	defer u.logApplicationsIfFailed()
+	u.write("values/"+layout.GuardFile, string(clusterguard.Text("5b1f0c52-6a0e-4f5e-9d53-0c1d2e3f4a5b")))
+	u.write("values/env/values/docs/db/values.custom.yaml", "config: {appendonly: 'yes'}\n")
+	u.run(`cd values; echo 'spec: {recovery: {source: backup}}' >` + databaseSettings + `; git add -A; git commit -qm 'Recover the database'
+		git remote set-url origin ` + u.git.Dir + "; git push -qu origin main")
+
+	configMaps := u.record(u.Dynamic.Resource(corev1.SchemeGroupVersion.WithResource("configmaps")).Namespace("docs"), metav1.ListOptions{})
+	u.installInRecoveryMode()
+	const refused = "Action needed: " + clusterguard.OtherCluster
+	u.eventually(func() error { // Without a clone, only the root app's own error tells.
+		out, _ := u.command("kubectl-apl status").Output()
+		return contains(string(out[:min(len(out), len(refused))]), refused)
+	})
+	u.aplSays("status", 1, "exit 1: "+refused, "kubectl apl reconcile --push")
+	for _, name := range []string{"docs-db", "docs-wiki"} {
+		if sources := field(u.app(name), "spec", "sources"); sources != "" {
+			t.Fatalf("%s reads git's old values: %s", name, sources)
+		}
+	}
+
+	u.run("cd values; kubectl-apl reconcile --push --charts ../platform")
+	u.reaches("docs", "wiki", "--search=true")
+	var everSeen string
+	u.eventually(func() error {
+		for _, event := range configMaps() {
+			everSeen += field(event.Object.(*unstructured.Unstructured), "data") + "\n"
+		}
+		return errors.Join(contains(everSeen, "appendonly yes"), contains(everSeen, "bootstrap recovery"))
+	})
+	if strings.Contains(everSeen, "initdb") {
+		t.Errorf("the database has had its old setting:\n%s", everSeen)
+	}
+}
+
+// startAfterLoss starts an empty cluster, beside the repo of a lost one.
+func startAfterLoss(t *testing.T) *unattended {
+	t.Helper()
+	u := &unattended{
+		git:    gitserver.Start(t, gitserver.Options{User: "otomi-admin", Password: gitPassword}),
+		charts: gitserver.Start(t, gitserver.Options{}),
+	}
+	u.platform = newPlatform(t)
+	u.showVersion()
+	u.makeLostRepo()
+	return u
 }
 
 // fixRootApp runs the commands that status prints for root-app-stalls.

@@ -4,13 +4,16 @@ import (
 	"encoding/json"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -49,7 +52,13 @@ type recorded struct {
 
 func recordedReleases(t *testing.T) map[app.ID]bool {
 	t.Helper()
-	data, err := os.ReadFile(filepath.Join(shared.Corpus(t), "releases.json"))
+	return releasesIn(t, shared.Corpus(t, "releases.json"))
+}
+
+// releasesIn reads helmfile's list, and returns whether each release of the platform is installed.
+func releasesIn(t *testing.T, file string) map[app.ID]bool {
+	t.Helper()
+	data, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -132,9 +141,10 @@ func TestCorpusGates(t *testing.T) {
 		}
 		installed, known := releases[gate.ID]
 		switch {
-		case gate.ID.Namespace == "dex", gate.ID.Namespace == "reloader": // newer than the recording
+		case slices.Contains([]string{"dex", "dex-artifacts", "reloader", "generated-secrets", "git-server-artifacts"}, gate.ID.Release): // newer than the recording
 		case !known:
 			t.Errorf("%s is no release of the recorded platform", gate.ID)
+		case gate.IsUncertain: // The recording has no version.
 		case is.State == settings.Unknown:
 			silent[gate.ID.String()+": "+gate.String()] = installed
 		case installed != (is.State == settings.On):
@@ -152,8 +162,33 @@ func TestCorpusGates(t *testing.T) {
 		t.Errorf("gates that env/apps is silent of (-want +got):\n%s", diff)
 	}
 	for id := range releases {
-		if _, ok := settings.GateOf(id); !ok {
+		if _, ok := afterAll.Evaluate(id); !ok {
 			t.Errorf("release %s has no gate in the table", id)
+		}
+	}
+}
+
+// TestGatesOfCurrentReleases holds the table to helmfile's list, for each recorded version.
+func TestGatesOfCurrentReleases(t *testing.T) {
+	for _, tag := range shared.Releases() {
+		repo := os.DirFS(shared.Release(t, tag, "values-repo"))
+		flags := fixture.Must(settings.ReadEnabledFlags(func(path string) ([]byte, bool, error) {
+			data, err := fs.ReadFile(repo, path)
+			return data, err == nil, nil
+		}))
+		releases := releasesIn(t, shared.Release(t, tag, "releases.json"))
+		for _, gate := range settings.GatesOf(tag) {
+			installed, isListed := releases[gate.ID]
+			on, known, why := flags.Gate(gate.ID)
+			_, isAlways, _ := flags.AlwaysInstalled(gate.ID)
+			if !isListed || (known && on != installed) || (isAlways && !installed) {
+				t.Errorf("%s: helmfile lists %s: %t, and installs it: %t; the table has %s: %s", tag, gate.ID, isListed, installed, gate, why)
+			}
+			delete(releases, gate.ID)
+		}
+		maps.DeleteFunc(releases, func(id app.ID, _ bool) bool { return strings.HasPrefix(id.Release, "grafana-dashboards-") }) // Each team has one.
+		if len(releases) > 0 {
+			t.Errorf("%s: the table lacks %v", tag, releases)
 		}
 	}
 }

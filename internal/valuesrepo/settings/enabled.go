@@ -25,11 +25,11 @@ func ReadEnabledFlags(read func(path string) (data []byte, found bool, err error
 	return EnabledFlags{s, read}, err
 }
 
-// Gate reports whether a release is enabled. known is false if the settings do not decide this, and the why result
-// names the deciding flags. For a release that internal/valuesrepo/settings does not list, the flag is apps.RELEASE.enabled, and
-// APP-artifacts goes with APP.
+// Gate reports whether a release is enabled. known is false if the settings do not decide this, as for a release without a flag.
+// The why result names the deciding flags. For a release that the table lacks, the flag is apps.RELEASE.enabled, and APP-artifacts
+// goes with APP.
 func (f EnabledFlags) Gate(id app.ID) (on, known bool, why string) {
-	gate, listed := GateOf(id)
+	gate, listed := gateIn(f.settings.gates(), id)
 	if !listed && artifactapps.Named(id) {
 		return f.Gate(artifactapps.Owner(id))
 	}
@@ -39,7 +39,7 @@ func (f EnabledFlags) Gate(id app.ID) (on, known bool, why string) {
 		gate.Flags = []Flag{enabledFlag(id.Release)}
 		verdict.Readings = []Reading{{State: Unknown}}
 	case gate.Always():
-		return true, true, verdict.Why()
+		return false, false, ""
 	}
 	texts := map[State][]string{}
 	for i, flag := range gate.Flags {
@@ -49,10 +49,21 @@ func (f EnabledFlags) Gate(id app.ID) (on, known bool, why string) {
 	switch {
 	case len(texts[On]) > 0:
 		return true, true, strings.Join(texts[On], ", ")
-	case len(texts[Unknown]) > 0:
+	case len(texts[Unknown]) > 0, gate.IsUncertain:
 		return false, false, ""
 	}
 	return false, true, strings.Join(texts[Off], ", ")
+}
+
+// AlwaysInstalled is like Gate, for a release that the platform's version installs whatever the settings say. It knows nothing about any
+// other release, or about a version that the table does not know.
+func (f EnabledFlags) AlwaysInstalled(id app.ID) (on, known bool, why string) {
+	version := f.settings.version()
+	_, isKnown := knownMinor(version)
+	if gate, isListed := gateIn(f.settings.gates(), id); !isKnown || !isListed || !gate.Always() {
+		return false, false, ""
+	}
+	return true, true, "App Platform " + version + " always installs it"
 }
 
 // readAppFlag reads a flag from env/apps. If the flag is not set there, it returns the given reading unchanged. An
@@ -81,10 +92,12 @@ func (f EnabledFlags) readAppFlag(flag Flag, other Reading) Reading {
 	return reading
 }
 
-// IgnoredFlag returns a warning without a rule, and reports true, if the settings disable an app that the known versions of
-// the platform always install. A newer version may read that flag, and its operator then deletes the app in each round.
+// IgnoredFlag returns a warning without a rule, and reports true, if the settings disable an app by a flag that the platform's
+// version does not read, or may not read.
 func (f EnabledFlags) IgnoredFlag(id app.ID) (finding.Finding, bool) {
-	if gate, isListed := GateOf(id); !isListed || !gate.Always() {
+	gate, isListed := gateIn(f.settings.gates(), id)
+	isSwitched := !gate.Always() && !gate.IsUncertain
+	if !isListed || isSwitched {
 		return finding.Finding{}, false
 	}
 	flag := enabledFlag(appOf(id))
@@ -95,8 +108,12 @@ func (f EnabledFlags) IgnoredFlag(id app.ID) (finding.Finding, bool) {
 	reading = f.readAppFlag(flag, reading)
 	warning := finding.Finding{
 		Severity: finding.Warning, App: id.String(), File: layout.ApplicationFile(id),
-		Message: reading.Text + ", but App Platform up to v6.2 always installs the app, so its Application stays in git",
-		Next:    "remove the flag; if your platform reads it, remove the Applications of the app from git, or the operator deletes them in each round",
+		Message: reading.Text + ", but this version of App Platform may not read that flag, so the Application stays in git",
+		Next:    "remove the flag; if your platform reads it, remove the Applications of the app from git, before the operator deletes them",
+	}
+	if _, isAlways, why := f.AlwaysInstalled(id); isAlways {
+		warning.Message = reading.Text + ", but " + why + ", so its Application stays in git"
+		warning.Next = "remove the flag"
 	}
 	return warning, reading.State == Off
 }

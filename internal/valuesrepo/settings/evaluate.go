@@ -61,10 +61,10 @@ func (s *Settings) Evaluate(id app.ID) (Verdict, bool) {
 }
 
 // Gate adapts Evaluate to reconcile.Gate. It returns whether the release is on, whether its state is known, and the
-// reason. The state also counts as unknown if id is not a platform release.
+// reason. The state also counts as unknown if id is not a platform release, or has no flag: only settings can contradict helmfile.
 func (s *Settings) Gate(id app.ID) (on, known bool, why string) {
 	v, ok := s.Evaluate(id)
-	if !ok {
+	if !ok || len(v.Readings) == 0 {
 		return false, false, ""
 	}
 	return v.State == On, v.State != Unknown, v.Why()
@@ -83,7 +83,7 @@ func (s *Settings) verdict(gate Gate) Verdict {
 	}
 	switch {
 	case has(On):
-	case has(Unknown):
+	case has(Unknown), gate.IsUncertain:
 		v.State = Unknown
 	default:
 		v.State = Off

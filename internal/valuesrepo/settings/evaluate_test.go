@@ -7,6 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -56,7 +57,8 @@ func TestEvaluate(t *testing.T) {
 			}
 			all := read(tc.files)
 			v, ok := all.Evaluate(id)
-			if on, known, why := all.Gate(id); on != (tc.state == settings.On) || known != (tc.state != settings.Unknown) || why != tc.why {
+			isDecided := tc.state != settings.Unknown && len(v.Readings) > 0
+			if on, known, why := all.Gate(id); known != isDecided || (known && (on != (tc.state == settings.On) || why != tc.why)) {
 				t.Errorf("Gate says %v, %v: %s", on, known, why)
 			}
 			if !ok || v.State != tc.state || v.Why() != tc.why {
@@ -111,8 +113,26 @@ func TestGatesAreWhole(t *testing.T) {
 			t.Errorf("%s stands twice, or is no identity: %v", g.ID, err)
 		}
 		seen[g.ID] = true
-		if got, ok := settings.GateOf(g.ID); !ok || got.String() != g.String() {
+		if got, ok := settings.New(nil).Evaluate(g.ID); !ok || got.Gate != g.String() {
 			t.Errorf("%s is not found again", g.ID)
 		}
+	}
+}
+
+func TestFlagCountsByVersion(t *testing.T) {
+	id := app.ID{Namespace: "keycloak", Release: "keycloak-otomi-db"}
+	type result struct{ IsOff, IsAlways, IsIgnored bool }
+	for version, want := range map[string]result{
+		"v6.2.1": {IsAlways: true, IsIgnored: true}, "v6.5.0-rc.1": {IsOff: true}, "refs/tags/v6.6.0": {IsOff: true},
+		"v7.0.0": {}, "v9.0.0": {IsIgnored: true}, "main": {IsIgnored: true},
+	} {
+		files := map[string]string{layout.SettingsFile: "spec: {version: " + version + "}", "env/apps/keycloak.yaml": "spec: {enabled: false}"}
+		flags := fixture.Must(settings.ReadEnabledFlags(func(path string) ([]byte, bool, error) { return []byte(files[path]), files[path] != "", nil }))
+		var got result
+		on, known, _ := flags.Gate(id)
+		got.IsOff = known && !on
+		_, got.IsAlways, _ = flags.AlwaysInstalled(id)
+		_, got.IsIgnored = flags.IgnoredFlag(id)
+		fixture.Same(t, version, got, want)
 	}
 }

@@ -1,9 +1,13 @@
 package settings
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
+	"github.com/Masterminds/semver/v3"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -43,6 +47,8 @@ func (f Flag) file() string {
 type Gate struct {
 	ID    app.ID
 	Flags []Flag
+	// IsUncertain is true if only some versions of the platform read the flags, and the version is not known.
+	IsUncertain bool
 }
 
 // Always reports whether the release is installed unconditionally.
@@ -56,11 +62,6 @@ func (g Gate) String() string {
 	return strings.Join(phrase.Strings(g.Flags), " or ")
 }
 
-// GateOf returns the gate of a release. It returns false if id is not a platform release, such as a team's release.
-func GateOf(id app.ID) (Gate, bool) {
-	return gateIn(Gates(), id)
-}
-
 // gateIn finds the gate of a release in a list that is sorted by ID.
 func gateIn(list []Gate, id app.ID) (Gate, bool) {
 	i, ok := slices.BinarySearchFunc(list, id, func(g Gate, id app.ID) int { return app.Compare(g.ID, id) })
@@ -70,25 +71,58 @@ func gateIn(list []Gate, id app.ID) (Gate, bool) {
 	return list[i], true
 }
 
-// Gates returns the gates of all platform releases, sorted by ID. They are transcribed from the "installed" expressions
-// in apl-core's helmfile.d. If a platform version differs from this table, the release list that helmfile computes is
-// authoritative.
-func Gates() []Gate {
-	var out []Gate
+// Gates returns the gates of the releases of all versions that the table knows, sorted by ID. A release whose condition has
+// changed gets the one with flags.
+func Gates() []Gate { return GatesOf("") }
+
+// GatesOf returns the gates of a version of the platform, such as v6.6.0, sorted by ID. For a version that the table does not know, it
+// is like Gates.
+func GatesOf(version string) []Gate {
+	minor, isKnown := knownMinor(version)
+	byID := map[app.ID]Gate{}
 	for _, row := range gateTable() {
+		if isKnown && !row.holdsFor(minor) {
+			continue
+		}
 		for text := range strings.FieldsSeq(row.releases) {
-			namespace, release, _ := strings.Cut(text, "/")
-			out = append(out, Gate{ID: app.ID{Namespace: namespace, Release: release}, Flags: row.flags})
+			id, _ := app.Parse(text) // The table has only valid IDs.
+			gate, hasChanged := byID[id]
+			if gate.Always() {
+				gate = Gate{ID: id, Flags: row.flags}
+			}
+			gate.IsUncertain = hasChanged
+			byID[id] = gate
 		}
 	}
-	slices.SortFunc(out, func(a, b Gate) int { return app.Compare(a.ID, b.ID) })
-	return out
+	return slices.SortedFunc(maps.Values(byID), func(a, b Gate) int { return app.Compare(a.ID, b.ID) })
 }
 
-// gateRow lists the releases that share one install condition.
+// The minor versions of the platform that the table knows.
+const oldestKnown, newestKnown = "6.0", "7.0"
+
+// knownMinor returns the minor version of a release or a release candidate, and reports whether the table knows it.
+func knownMinor(version string) (*semver.Version, bool) {
+	release, err := semver.StrictNewVersion(strings.TrimPrefix(argocd.ShortRevision(version), "v"))
+	if err != nil {
+		return nil, false
+	}
+	minor := semver.New(release.Major(), release.Minor(), 0, "", "")
+	return minor, !minor.LessThan(semver.MustParse(oldestKnown)) && !minor.GreaterThan(semver.MustParse(newestKnown))
+}
+
+// gateRow lists the releases that share one install condition. The rows are transcribed from the "installed" expressions in
+// apl-core's helmfile.d. They only explain: helmfile's list and the writes of apl-operator decide.
 type gateRow struct {
 	flags    []Flag
 	releases string // namespace/releaseName, separated by white space
+	// since and before limit the row to some minor versions. Either can be "".
+	since, before string
+}
+
+func (r gateRow) holdsFor(minor *semver.Version) bool {
+	hasBegun := r.since == "" || !minor.LessThan(semver.MustParse(r.since))
+	hasEnded := r.before != "" && !minor.LessThan(semver.MustParse(r.before))
+	return hasBegun && !hasEnded
 }
 
 // appFlag returns the flag apps.NAME.enabled, or apps.NAME.KEYS if keys are given.
@@ -103,9 +137,19 @@ func appFlag(name string, keys ...string) Flag {
 func gateTable() []gateRow {
 	one := func(flag Flag, releases string) gateRow { return gateRow{flags: []Flag{flag}, releases: releases} }
 	provider := func(name string) Flag { return Flag{Root: "dns", Path: values.Path{}.Key("provider"), Item: name} }
+	const dex = "dex/dex dex/dex-artifacts"
+	const keycloak = `keycloak/keycloak keycloak/keycloak-artifacts keycloak/keycloak-otomi-db
+		apl-keycloak-operator/apl-keycloak-operator apl-keycloak-operator/apl-keycloak-operator-artifacts`
 	return []gateRow{
-		{releases: `apl-keycloak-operator/apl-keycloak-operator apl-keycloak-operator/apl-keycloak-operator-artifacts
-			apl-operator/apl-network-policies apl-operator/apl-operator
+		{before: "6.5", releases: keycloak + " otomi-operator/otomi-operator"},
+		{since: "6.5", before: "7.0", flags: []Flag{appFlag("keycloak")}, releases: keycloak},
+		{since: "6.5", before: "7.0", flags: []Flag{appFlag("dex")}, releases: dex},
+		{since: "7.0", releases: dex},
+		{before: "7.0", flags: []Flag{appFlag("rabbitmq")}, releases: "rabbitmq/rabbitmq"},
+		{since: "6.4", flags: []Flag{appFlag("sealed-secrets")}, releases: "apl-secrets/generated-secrets"},
+		{since: "6.4", flags: []Flag{appFlag("git-server")}, releases: "git-server/git-server-artifacts"},
+		{since: "6.6", flags: []Flag{appFlag("reloader")}, releases: "reloader/reloader"},
+		{releases: `apl-operator/apl-network-policies apl-operator/apl-operator
 			argocd/argocd argocd/argocd-artifacts argocd/argocd-image-updater
 			cert-manager/cert-manager cert-manager/cert-manager-artifacts
 			cnpg-system/cloudnative-pg cnpg-system/cloudnative-pg-artifacts cnpg-system/cloudnative-pg-plugin-barman-cloud
@@ -113,9 +157,7 @@ func gateTable() []gateRow {
 			istio-system/istio-artifacts istio-system/istio-base istio-system/istiod
 			istio-system/kubernetes-gateways istio-system/kubernetes-gateways-artifacts
 			istio-system/oauth2-proxy istio-system/oauth2-proxy-artifacts
-			keycloak/keycloak keycloak/keycloak-artifacts keycloak/keycloak-otomi-db
-			monitoring/prometheus-operator otomi/otomi-api otomi/otomi-console otomi-operator/otomi-operator
-			sealed-secrets/sealed-secrets`},
+			monitoring/prometheus-operator otomi/otomi-api otomi/otomi-console sealed-secrets/sealed-secrets`},
 		one(appFlag("gitea"), `gitea/gitea gitea/gitea-artifacts gitea/gitea-db-secret-artifacts gitea/gitea-otomi-db gitea/gitea-valkey
 			apl-gitea-operator/apl-gitea-operator apl-gitea-operator/apl-gitea-operator-artifacts`),
 		one(appFlag("harbor"), `harbor/harbor harbor/harbor-artifacts harbor/harbor-otomi-db
@@ -127,10 +169,7 @@ func gateTable() []gateRow {
 		one(appFlag("loki"), "monitoring/loki monitoring/loki-artifacts"),
 		one(appFlag("kyverno"), "kyverno/kyverno kyverno/kyverno-artifacts"),
 		one(appFlag("kubeflow-pipelines"), "kfp/kubeflow-pipelines kfp/kubeflow-pipelines-artifacts"),
-		one(appFlag("dex"), "dex/dex dex/dex-artifacts"),
-		one(appFlag("reloader"), "reloader/reloader"),
 		one(appFlag("kserve"), "kserve/kserve"),
-		one(appFlag("rabbitmq"), "rabbitmq/rabbitmq"),
 		one(appFlag("trivy"), "trivy-operator/trivy-operator"),
 		one(appFlag("policy-reporter"), "policy-reporter/policy-reporter"),
 		one(appFlag("linode-cfw"), "kube-system/linode-cfw"),

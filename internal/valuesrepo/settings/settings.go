@@ -16,7 +16,7 @@ import (
 type Settings struct {
 	Apps  *Apps
 	files map[string]*values.Document
-	gates func() []Gate // the result of the Gates function, computed once
+	gates func() []Gate // those of the platform's version, computed on first use
 }
 
 // New returns Settings with the given apps, which may be nil. Flags in other files are Unknown until Add loads them.
@@ -24,7 +24,19 @@ func New(apps *Apps) *Settings {
 	if apps == nil {
 		apps = &Apps{}
 	}
-	return &Settings{Apps: apps, files: map[string]*values.Document{}, gates: sync.OnceValue(Gates)}
+	s := &Settings{Apps: apps, files: map[string]*values.Document{}}
+	s.gates = sync.OnceValue(func() []Gate { return GatesOf(s.version()) })
+	return s
+}
+
+// version returns the platform's version, or "" if the settings name none.
+func (s *Settings) version() string {
+	doc := s.files[layout.SettingsFile]
+	if doc == nil {
+		return ""
+	}
+	version, _ := values.At(doc.Values, values.PathOf("spec", "version")).(string)
+	return version
 }
 
 // Add loads a platform settings file, which has kind, metadata and the settings under spec. For invalid YAML, it

@@ -20,6 +20,15 @@ groups:
         annotations:
           summary: The rounds of apl-operator fail.
           description: Changes from the console or an upgrade reach no app. Run kubectl apl status.
+      - alert: AplAppAbandoned
+        expr: max by (app) (apl_controller_app_abandoned) > 0
+        for: 15m
+        labels:
+          namespace: apl-controller
+          severity: warning
+        annotations:
+          summary: apl-operator no longer writes a moved app.
+          description: The platform has deleted or dropped {{ "{{ $labels.app }}" }}, which gets no more updates. Run kubectl apl status.
       - alert: AplOverrideConflict
         expr: max(apl_controller_override_conflicts) > 0
         for: 15m

@@ -256,7 +256,7 @@ rules:
 - id: helm-differs
   severity: warning
   class: notice
-  meaning: Helm 3 and Helm 4 render different objects
+  meaning: an object differs between Helm 3 and Helm 4
   cause: >-
     Reported by `validate --helm=both`. Argo CD renders with Helm 4 from version 3.5 on. Helm 4 drops the nulls of a
     chart's defaults, merges all YAML documents of a file, and adds a missing final newline to a block scalar.
@@ -391,8 +391,8 @@ rules:
   cause: >-
     The repo has an Application for an app that is disabled in `env/settings`, or is unknown or not installed in the
     release registry (`--releases`). Argo CD keeps running the app while apl-operator removes its Application. Platform
-    defaults are not in the repo, so only explicit settings count. App Platform up to v6.2 ignores `enabled: false` for
-    some apps, such as Keycloak. `reconcile` keeps their files, so remove those yourself if your platform reads the flag.
+    defaults are not in the repo, so only explicit settings count. Some versions of App Platform ignore `enabled: false` for
+    an app, as v6.4 does for Keycloak. `reconcile` keeps the file unless it knows that your version reads the flag.
   fix: >-
     Enable the app, or run `reconcile` to remove its file and then `remove` to delete the protected live Application.
     `reconcile` keeps the file of an unknown app: check that the registry is from this platform, then delete the file
@@ -479,12 +479,13 @@ rules:
     kubectl apl values argocd/argocd --unset controller.resources --write
 
 - id: override-unknown
-  severity: warning, info
-  class: notice
+  severity: error, warning, info
+  class: harm, notice
   meaning: the state of an override needs the git history
   cause: >-
     The repo is a shallow clone, or no clone. So nothing tells whether the platform has changed a list or a text since it
     was overridden. It is a warning for a followed key that was edited by hand, which cannot follow until that is known.
+    `reconcile` blocks the app if the platform changes such a key, or one that is in conflict.
   fix: Use a clone with the whole history. In GitHub Actions, that is `fetch-depth` 0.
   example: |-
     git fetch --unshallow

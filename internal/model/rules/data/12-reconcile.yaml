@@ -22,12 +22,64 @@ rules:
   example: |-
     kubectl apl reconcile --push --wait
 
+- id: app-dropped
+  severity: warning
+  class: notice
+  meaning: the platform has dropped the app
+  cause: >-
+    apl-operator has left the app at an older version than the other apps. It does not delete such an app, and no longer updates it.
+  fix: >-
+    To keep the app as it is, exclude it in `.apl.yaml`, or roll it back. To delete it with its data, take its Application file out of git,
+    push, and run `remove`.
+  example: |-
+    git rm env/manifests/namespaces/argocd/applications/keycloak-keycloak.yaml
+    git commit -m 'Remove Keycloak' && git push
+    kubectl apl remove keycloak/keycloak
+
+- id: app-not-written
+  severity: warning
+  class: notice
+  meaning: apl-operator does not write the app
+  cause: >-
+    The Application was deleted, and the root app has created it again. If a person had deleted it, the operator writes it in its next
+    round. If that round ends without a write, the operator or one of its hooks had deleted it. `reconcile` and the controller then take
+    its Application file out of git, unless a person has made the last change of that file. Its value files stay, and the file returns
+    if the operator writes the app again.
+  fix: Wait for the operator's next round, and run `reconcile --push`. If the Application is still there, run `remove`.
+  example: |-
+    kubectl apl remove otomi-operator/otomi-operator
+
+- id: guard-missing
+  severity: info
+  class: notice
+  meaning: nothing ties git's values to this cluster
+  cause: >-
+    The values repo lacks `env/manifests/namespaces/argocd/cluster-guard.yaml`. After a reinstall, the root app would replace the operator's
+    new values with git's old ones. The file needs the uid of the Namespace `kube-public`, from the cluster or from a recording.
+  fix: Run `reconcile` as a user who may get that Namespace. The controller adds the file by itself.
+  example: |-
+    kubectl apl reconcile --push
+
+- id: other-cluster
+  severity: error, warning
+  class: harm, notice
+  meaning: git's values belong to another cluster
+  cause: >-
+    The guard has another uid than this cluster's Namespace `kube-public`, so the root app applies nothing, and the apps run without their
+    overrides. `reconcile` writes the new uid once every moved app has this cluster's values. It refuses a cluster whose apps read git
+    already, because that is no reinstall.
+  fix: >-
+    After a reinstall, run `reconcile --push`, and answer its errors. Otherwise check `--context`. If the cluster was restored with its
+    Applications, as from a backup of all objects, delete the guard and commit; the next `reconcile` writes a new one.
+  example: |-
+    kubectl apl reconcile --push --wait
+
 - id: restore-stale
   severity: error, warning
   class: harm, notice
   meaning: a new cluster would get something old from git
   cause: >-
-    `reconcile --restore` cannot update an app that has an Application file, for example because `.apl.yaml` excludes it
+    For a new cluster, `reconcile` cannot update an app that has an Application file, for example because `.apl.yaml` excludes it
     (error). Or an override is in conflict, or keeps a value that the platform has changed (error). Or another file still
     has the old URL of the values repo (warning).
   fix: >-
