@@ -40,6 +40,8 @@ func TestAbandonedApps(t *testing.T) {
 		{"Upgrade", u.upgradeWithGlobalHook},
 		{"Deletions", u.loseApps},
 		{"SwitchedOnAgain", u.switchOnAgain},
+		{"RemoveDropped", u.removeDropped},
+		{"UntrackedWorkload", u.leaveWorkload},
 	} {
 		u.stage(stage.name, func(*platform) {
 			defer u.logControllerIfFailed()
@@ -145,6 +147,28 @@ func (u *unattended) switchOnAgain() {
 	u.operator.change(func() { u.operator.switchedOff = nil })
 	u.makeRound()
 	u.eventually(func() error { return contains(field(u.app(switchedOffApp), "spec", "sources"), "values.custom.yaml") })
+}
+
+// removeDropped does what status advises. The settings still enable the app, as they may after a real upgrade.
+func (u *unattended) removeDropped() {
+	u.setApp("mailer-cache", "enabled: true")
+	u.run("cd values; git pull -q; git rm -q " + applicationFile(droppedApp) + "; git commit -qm 'Remove the cache'; git push -q")
+	u.aplSays("remove mail/mailer-cache --yes", 0)
+	u.eventually(func() error {
+		return contains("metric: "+u.metric(`app_abandoned{app="mail/mailer-cache"}`)+".", "metric: .")
+	})
+}
+
+// leaveWorkload adds a Deployment such as the installer leaves, if Argo CD has never synced the app before it stops rendering that.
+func (u *unattended) leaveWorkload() {
+	u.Install(u.t, []byte(`{apiVersion: apps/v1, kind: Deployment,
+  metadata: {name: indexer, namespace: docs, annotations: {meta.helm.sh/release-name: wiki, meta.helm.sh/release-namespace: docs}},
+  spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: indexer, image: indexer}]}}}}`))
+	u.eventually(func() error {
+		withoutClone := u.command("kubectl-apl status docs/wiki")
+		out, _ := withoutClone.Output()
+		return errors.Join(contains(withoutClone.ProcessState.String(), "exit status 1"), contains(string(out), "kubectl delete deployment indexer -n docs"))
+	})
 }
 
 func (u *unattended) makeRound() {

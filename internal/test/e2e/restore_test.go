@@ -88,7 +88,24 @@ func TestRestore(t *testing.T) {
 
 // TestReinstall installs a moved platform again, without preparing its repo. The guard has to keep git's old values away.
 func TestReinstall(t *testing.T) {
-	inParallel(t)
+	t.Parallel()
+	for name, takeNewValues := range map[string]func(*unattended){
+		"Command": func(u *unattended) { u.run("cd values; kubectl-apl reconcile --push --wait --charts ../platform") },
+		"Controller": func(u *unattended) {
+			u.run("kubectl-apl controller manifests --image registry.example.test/apl:v1 >controller.yaml; mkdir work tmp")
+			u.Install(u.t, u.read(filepath.Join(u.dir, "controller.yaml")))
+			u.startController("")
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inParallel(t)
+			reinstall(t, takeNewValues)
+		})
+	}
+}
+
+func reinstall(t *testing.T, takeNewValues func(*unattended)) {
+	t.Helper()
 	u := startAfterLoss(t)
 	defer u.logApplicationsIfFailed()
 	u.write("values/"+layout.GuardFile, string(clusterguard.Text("5b1f0c52-6a0e-4f5e-9d53-0c1d2e3f4a5b")))
@@ -110,7 +127,7 @@ func TestReinstall(t *testing.T) {
 		}
 	}
 
-	u.run("cd values; kubectl-apl reconcile --push --charts ../platform")
+	takeNewValues(u)
 	u.reaches("docs", "wiki", "--search=true")
 	var everSeen string
 	u.eventually(func() error {
