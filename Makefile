@@ -202,8 +202,9 @@ test test-all test-draws test-apiserver test-race test-race-all test-install tes
 # The gate sets CHECK_SKIPS where the recorded data is. A test that skips then fails, unless hack/skips accepts its reason.
 TEST = $(GO) $(if $(CHECK_SKIPS),run ./hack/skips,test)
 
-# Many tests wait for a server, so more of them run at once than there are cores.
-GO_TEST = $(TEST) -vet=off -p 4 -parallel 4 -timeout 30m
+# Many tests wait for a server, so more of them run at once than there are cores. On two busy cores, the package plugin
+# can take more than half an hour.
+GO_TEST = $(TEST) -vet=off -p 4 -parallel 4 -timeout 60m
 MODULE := $(shell sed -n 's/^module //p' go.mod)
 
 QUICK_TESTS := 1
@@ -237,15 +238,13 @@ test-race test-race-all:
 	@test -n '$(RACE)' || echo 'no C compiler here: running without the race detector'
 	$(if $(RACE),CGO_ENABLED=1) $(ASSETS) hack/run-tests.sh $(@:test-%=%) apiserver,kustomize_disable_go_plugin_support $(GO_TEST) -short $(RACE)
 
-# The package plugin alone takes up to half an hour on two cores.
 .PHONY: test-draws
 test-draws: ## Run the tests of make test with all random draws, as go test ./... does
-	$(GO_TEST) -timeout 60m ./plugin ./...
+	$(GO_TEST) ./plugin ./...
 
-# On two busy cores, the package plugin needs more than half an hour here too.
 .PHONY: test-long
 test-long: controlplane ## Run the long sweeps: load, memory bounds, slow links, and inputs that are large on purpose
-	$(ASSETS) hack/run-tests.sh long apiserver $(GO_TEST) -timeout 60m
+	$(ASSETS) hack/run-tests.sh long apiserver $(GO_TEST)
 
 # Each check draws ten triples.
 .PHONY: test-helm
@@ -280,7 +279,7 @@ test-e2e-older: ## Do what test-e2e does on Argo CD 3.4.3 with Helm 3, as in App
 .PHONY: test-judge
 test-judge: argocd ## Hold diff --base to a real Argo CD on generated changes (JUDGE_CHANGES=300, JUDGE_SEED=1, JUDGE_DIR=DIR)
 	JUDGE_CHANGES=$(or $(JUDGE_CHANGES),300) JUDGE_DIR='$(abspath $(JUDGE_DIR))' JUDGE_PLUGIN='$(abspath $(JUDGE_PLUGIN))' \
-		$(E2E_TEST) -tags e2e -timeout 0 -v -run '^TestJudge$$' ./internal/test/e2e
+		$(E2E_TEST) -tags e2e,long -timeout 0 -v -run '^TestJudge' ./internal/test/e2e
 
 .PHONY: test-install
 test-install: build controlplane ## Install and upgrade the chart with Helm, and run the Action, the GitLab template and the hook

@@ -212,6 +212,8 @@ blocked_text() {
 	*,broken-reference,*) effect='breaks a reference' ;;
 	*,pod-security,* | *,limit-range,*) effect='has pods that are not admitted' ;;
 	*,unavailable,*) effect='needs a chart or a repo that cannot be had; for one from a new host, give the input args --fetch' ;;
+	*,values-secret,*) effect='adds a secret' ;;
+	*,objects-unchecked,*) effect='could not be rendered, so nothing has checked it' ;;
 	*,not-compared,*) effect='can affect apps that were not compared' ;;
 	*) effect='has a risk' ;;
 	esac

@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -70,6 +71,8 @@ type classExample struct {
 	key, value string
 	// set holds the arguments with which the command set makes the change.
 	set string
+	// patch holds the arguments with which the command patch makes it.
+	patch []string
 	// cause is a part of the report that stops the change.
 	cause string
 }
@@ -77,12 +80,15 @@ type classExample struct {
 func (e classExample) line() string { return e.key + ": " + e.value + "\n" }
 
 func classExamples() []classExample {
+	variable := func(name, value string) []string {
+		return []string{"deployment/web", "-p", "spec: {template: {spec: {containers: [{name: a, env: [{name: " + name + ", value: " + value + "}]}]}}}"}
+	}
 	return []classExample{
-		{rules.Harm, "members", "1", "replicas statefulset/db 1", "deletes data"},
-		{rules.Futile, "replicas", "8", "replicas deployment/web 8", "autoscal"},
-		{rules.Leak, "hook", classToken, "env deployment/web HOOK=" + classToken, "secret"},
-		{rules.Unchecked, "level", "debug", "env deployment/web LEVEL=debug", "chart"},
-		{rules.Notice, "level", "debug", "env deployment/web LEVEL=debug", ""},
+		{rules.Harm, "members", "1", "replicas statefulset/db 1", []string{"statefulset/db", "-p", "spec: {replicas: 1}"}, "data"},
+		{rules.Futile, "replicas", "8", "replicas deployment/web 8", []string{"deployment/web", "-p", "spec: {replicas: 8}"}, "autoscal"},
+		{rules.Leak, "hook", classToken, "env deployment/web HOOK=" + classToken, variable("HOOK", classToken), "secret"},
+		{rules.Unchecked, "level", "debug", "env deployment/web LEVEL=debug", variable("LEVEL", "debug"), "chart"},
+		{rules.Notice, "level", "debug", "env deployment/web LEVEL=debug", variable("LEVEL", "debug"), ""},
 	}
 }
 
@@ -150,7 +156,7 @@ func (s classSite) try(t *testing.T, shouldCommit bool, args ...string) {
 	err := cmd.Run()
 	hasCommitted := s.Git(t, "rev-parse", "HEAD") != before
 	switch {
-	case hasCommitted != shouldCommit, hasCommitted != (err == nil):
+	case hasCommitted != shouldCommit, hasCommitted != (err == nil), cmd.ProcessState.ExitCode() > 1:
 		t.Fatalf("%v: committed is %t, want %t; the error is %v: %s", args, hasCommitted, shouldCommit, err, &output)
 	case s.Git(t, "status", "--porcelain") != "":
 		t.Errorf("%v leaves changes in the work tree", args)
@@ -161,12 +167,44 @@ func (s classSite) try(t *testing.T, shouldCommit bool, args ...string) {
 	}
 }
 
-// tryAndAgree runs a command as it is and, unless the example is a notice, again with a flag that agrees.
+// tryAndAgree runs a command as it is and, unless the example is a notice, again with a flag that agrees. The example of harm
+// loses data, so it also needs the consent for that.
 func (s classSite) tryAndAgree(t *testing.T, agreement string, helps bool, args ...string) {
 	t.Helper()
 	s.try(t, s.class == rules.Notice, args...)
+	if s.class == rules.Harm {
+		s.try(t, false, append(args, agreement, "--accept-data-loss=shop/statefulset/other")...)
+		agreement = "--accept-data-loss=shop/statefulset/db"
+	}
 	if s.class != rules.Notice {
 		s.try(t, helps, append(args, agreement)...)
+	}
+}
+
+// tryGate types the example by hand, and runs the hook or the job on it. The entries that its report prints accept all but a leak.
+func (s classSite) tryGate(t *testing.T, args ...string) {
+	t.Helper()
+	s.move(t)
+	s.Write(t, classCustom, s.line())
+	run := func() (int, string) {
+		s.Git(t, "add", "-A")
+		code, stdout, stderr := s.apl(t, append(args, s.chartFlags(t)...)...)
+		return code, string(stdout) + stderr
+	}
+	code, output := run()
+	if (code == 0) != (s.class == rules.Notice) || code > 1 || strings.Contains(output, classToken) {
+		t.Fatalf("%v exits %d: %s", args, code, output)
+	}
+	entries := regexp.MustCompile(`preview: \{.*\}`).FindString(output)
+	if entries == "" {
+		if s.class == rules.Harm || s.class == rules.Futile {
+			t.Errorf("%v does not say how to accept the change: %s", args, output)
+		}
+		return
+	}
+	s.Write(t, ".apl.yaml", entries+"\n")
+	if code, output := run(); code != 0 || s.class == rules.Leak {
+		t.Errorf("with %s, %v exits %d: %s", entries, args, code, output)
 	}
 }
 
@@ -192,13 +230,25 @@ func (s classSite) tryController(t *testing.T, shouldHold bool) {
 	}
 }
 
-// TestEachClass takes one example of each class through the commands that write values, and through the controller. The script
+// TestEachClass takes one example of each class through the commands that write values, the controller, the hook and the CI job. The script
 // collect_classes does that for collect, which needs a cluster.
 func TestEachClass(t *testing.T) {
 	part.LeaveToGate(t)
 	t.Parallel()
+	for name, through := range classWriters() {
+		for _, e := range classExamples() {
+			t.Run(name+"/"+string(e.class), func(t *testing.T) {
+				t.Parallel()
+				through(t, newClassSite(t, e))
+			})
+		}
+	}
+}
+
+// classWriters returns the ways in which a change gets into git, by their commands.
+func classWriters() map[string]func(*testing.T, classSite) {
 	const override = "team: c\n"
-	for name, through := range map[string]func(*testing.T, classSite){
+	return map[string]func(*testing.T, classSite){
 		"values": func(t *testing.T, s classSite) {
 			s.move(t)
 			s.tryAsPerson(t, "values", "web", "--set", s.key+"="+s.value, "--write")
@@ -216,6 +266,12 @@ func TestEachClass(t *testing.T) {
 			s.move(t)
 			s.tryAsPerson(t, strings.Fields("set "+s.set+" --write")...)
 		},
+		"patch": func(t *testing.T, s classSite) {
+			s.move(t)
+			s.tryAsPerson(t, slices.Concat([]string{"patch", "--write"}, s.patch)...)
+		},
+		"hook": func(t *testing.T, s classSite) { s.tryGate(t, "validate", "--staged") },
+		"job":  func(t *testing.T, s classSite) { s.tryGate(t, "diff", "--base", "HEAD", "--fail-on", "harm") },
 		"edit": func(t *testing.T, s classSite) {
 			s.move(t)
 			s.tryAsPerson(t, "edit", "web")
@@ -249,12 +305,5 @@ func TestEachClass(t *testing.T) {
 			s.move(t)
 			s.tryController(t, s.holdsWithoutOverrides())
 		},
-	} {
-		for _, e := range classExamples() {
-			t.Run(name+"/"+string(e.class), func(t *testing.T) {
-				t.Parallel()
-				through(t, newClassSite(t, e))
-			})
-		}
 	}
 }

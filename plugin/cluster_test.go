@@ -32,6 +32,7 @@ func TestCluster(t *testing.T) {
 	t.Run("StatusWatch", func(t *testing.T) { testStatusWatch(t, c) })
 	t.Run("Script", func(t *testing.T) { testClusterScripts(t, c) })
 	t.Run("Verdicts", func(t *testing.T) { testVerdictsOnServer(t, c) })
+	t.Run("SubmittedVerdicts", func(t *testing.T) { testVerdictsOfSubmissions(t, c) })
 	t.Run("Instances", func(t *testing.T) { testInstances(t, c) }) // last: it leaves its kinds behind
 }
 

@@ -91,7 +91,7 @@ func TestSetInAppsThatAreNotKnown(t *testing.T) {
 		"a ConfigMap that an unknown app reads": {withSettings(inheriting), "set env deployment/web MODE=fast --app test", 0, "others read too", "own/web.yaml"},
 		"unless that has its own":               {withSettings(inheriting + "---\n" + settings), "set env deployment/web MODE=fast --app test", 0, "data.MODE", "own/settings.yaml"},
 
-		"not found: a chart": {files{"apps/db.yaml": teamApplication("db", chart)}, "set replicas statefulset/db 2", 2, "charts are missing for 1 app", ""},
+		"not found: a chart": {files{"apps/db.yaml": teamApplication("db", chart)}, "set replicas statefulset/db 2", 1, "charts are missing for 1 app", ""},
 		"not found: a plugin": {
 			files{"apps/db.yaml": teamApplication("db", chart), "apps/mail.yaml": teamApplication("mail", folderSource("mail, plugin: {}")), "mail/a.cue": ""},
 			"set replicas deployment/mail 2", 2, "mail uses a plugin", "",

@@ -58,8 +58,12 @@ func Main(ctx context.Context, args []string, streams cli.Streams, env cli.Env) 
 	if errors.Is(err, context.Canceled) && !errors.Is(err, gitrepo.ErrNotPushed) { // keep a "not pushed" error
 		err = errors.New("interrupted")
 	}
-	fmt.Fprint(streams.ErrOut, cli.FitMessage(streams.ErrOut, "error: "+finding.Visible(err.Error())))
-	return ExitFailed
+	prefix, code := "error: ", ExitFailed
+	if _, isRefusal := errors.AsType[cli.RefusalError](err); isRefusal {
+		prefix, code = "refused: ", ExitFinding
+	}
+	fmt.Fprint(streams.ErrOut, cli.FitMessage(streams.ErrOut, prefix+finding.Visible(err.Error())))
+	return code
 }
 
 // NewCmdRoot returns the command kubectl apl.

@@ -213,11 +213,13 @@ func platform(ts *testscript.TestScript, neg bool, args []string) {
 }
 
 // exits runs a program and demands its exit code, and of kubectl-apl what holds for each run of it: no stack trace, no
-// recorded secret, and one line that begins with "error:" exactly when the code is 2. It also tries the commands under Next.
+// recorded secret, and one line that begins with "error:" exactly when the code is 2. It also tries the commands under Next,
+// and holds an edit to the CI job.
 func exits(ts *testscript.TestScript, neg bool, args []string) {
 	usage(ts, neg, len(args) >= 2, "exits CODE PROGRAM [ARG...]")
 	want, err := strconv.Atoi(args[0])
 	ts.Check(err)
+	edit := beforeEdit(ts, args[2:])
 	got := runInScript(ts, args[1], args[2:])
 	last := lastRunOf(ts)
 	last.command, last.report = slices.Clone(args[1:]), got.out+got.errOut
@@ -240,6 +242,7 @@ func exits(ts *testscript.TestScript, neg bool, args []string) {
 		ts.Fatalf("exit code %d with %d lines that begin with \"error: \"", want, errorLines)
 	}
 	runNextCommands(ts)
+	edit.holdToJob(got)
 }
 
 // migrateRecorded runs kubectl-apl migrate with the flags that name the recorded platform.

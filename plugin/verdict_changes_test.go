@@ -20,9 +20,11 @@ const (
 	// mayFail is a refusal under a condition that only the cluster knows.
 	mayFail     verdict = "it may fail"
 	losesData   verdict = "it loses data"
-	breaks      verdict = "it breaks a reference or a CRD"
+	breaks      verdict = "it breaks a reference or a CRD, or exceeds a LimitRange"
 	forbidden   verdict = "Pod Security forbids its pods"
 	leavesNodes verdict = "a DaemonSet leaves nodes"
+	idle        verdict = "it has no effect on the pods"
+	overwrites  verdict = "it overwrites the object of another app"
 	collides    verdict = "it fails because of another app"
 )
 
@@ -70,6 +72,11 @@ const (
 		"scope: Namespaced, names: {kind: Bell, plural: bells}, versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}"
 	// aSharedRole is also among the objects of the app neighbour.
 	aSharedRole = "{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: shared}}"
+
+	aService     = "{apiVersion: v1, kind: Service, metadata: {name: a}, spec: {ports: [{name: tcp, port: 443}, {name: udp, port: 443, protocol: UDP}]}}"
+	anAutoscaler = "{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: a}, " +
+		"spec: {maxReplicas: 4, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: a}}}"
+	aLimitRange = "{apiVersion: v1, kind: LimitRange, metadata: {name: a}, spec: {limits: [{type: Container, max: {memory: 1Gi}}]}}"
 
 	noteAnnotation  = "NOTE: a"
 	forceOption     = "argocd.argoproj.io/sync-options: Force=true"
@@ -164,6 +171,15 @@ func objectChanges() []objectChange {
 		edit("claims-that-stay-small", clientSide, suspectUpdate, aPrometheus, "2Gi", "5Gi"),
 		add("second-copy", clientSide, suspect, with(aConfigMap, "info", "debug")),
 		add("shared-object", "FailOnSharedResource=true", collides, aSharedRole),
+		add("shared-object-with-other-content", clientSide, overwrites, with(aSharedRole, "name: shared", "name: shared, labels: {a: b}")),
+		edit("one-of-two-protocols", clientSide, suspectUpdate, aService, ", {name: udp, port: 443, protocol: UDP}", ""),
+		edit("one-of-two-protocols-server-side", serverSide, syncs, aService, ", {name: udp, port: 443, protocol: UDP}", ""),
+		edit("autoscaled-replicas", clientSide, idle, aDeployment+", "+anAutoscaler, "replicas: 2", "replicas: 3"),
+		edit("stale-digest", clientSide, idle, with(aDeployment, "a:1", "a:1@sha256:"+strings.Repeat("0", 64)), "a:1", "a:2"),
+		edit("exponent", clientSide, idle, with(aDeployment, "replicas: 2", "revisionHistoryLimit: 1000000"), "env: []", "env: [{name: A, value: '1e+06'}]"),
+		edit("beyond-a-limit-range", clientSide, breaks, aDeployment+", "+aLimitRange, "limits: {memory: 1Gi", "limits: {memory: 2Gi"),
+		edit("missing-key", clientSide, breaks, with(aConfigMap, "name: a", "name: keys")+", "+aDeployment,
+			"env: []", "env: [{name: A, valueFrom: {configMapKeyRef: {name: keys, key: b}}}]"),
 
 		remove("pruned-workload", syncs, aDeployment),
 		remove("pruned-claim", losesData, aClaim),

@@ -73,6 +73,7 @@ Capabilities:
   KubeVersion: v1.36.4
   APIVersions: [v1/ConfigMap, v1/PersistentVolumeClaim, apps/v1/Deployment, apps/v1/StatefulSet, apps/v1/DaemonSet, batch/v1/Job, discovery.k8s.io/v1/EndpointSlice,
     rbac.authorization.k8s.io/v1/RoleBinding, rbac.authorization.k8s.io/v1/ClusterRole, apiextensions.k8s.io/v1/CustomResourceDefinition,
+    v1/Service, v1/LimitRange, autoscaling/v2/HorizontalPodAutoscaler,
     argoproj.io/v1alpha1/Application, alarms.example.test/v1/Alarm, monitoring.coreos.com/v1/Prometheus]
 Installation:
   Namespace: argocd

@@ -41,19 +41,29 @@ const (
 // policy holds the reactions to one verdict. The field edit is for values and edit, and update for reconcile and the controller.
 type policy struct{ edit, preview, validate, update reaction }
 
+// gate returns the reaction of the hook and the CI job: they stop whatever stops an edit.
+func (p policy) gate() reaction {
+	if p.edit == passes {
+		return passes
+	}
+	return blocks
+}
+
 // policies holds all that the commands may differ in. docs/design/architecture.md has the same table, with the reasons.
 var policies = map[verdict]policy{
 	syncs:         {passes, passes, passes, passes},
 	suspect:       {asks, warns, warns, blocks},
 	neverSyncs:    {asks, passes, passes, passes},
-	unmeant:       {blocks, warns, warns, blocks},
+	unmeant:       {blocks, blocks, warns, blocks},
 	suspectUpdate: {asks, warns, passes, blocks},
 	invalid:       {blocks, blocks, blocks, blocks},
 	immutable:     {blocks, blocks, passes, blocks},
 	tooLong:       {blocks, blocks, warns, blocks},
 	mayFail:       {asks, asks, passes, blocks},
 	losesData:     {asks, asks, passes, blocks},
-	breaks:        {asks, asks, passes, passes},
+	breaks:        {asks, asks, passes, blocks},
+	idle:          {asks, warns, passes, blocks},
+	overwrites:    {asks, asks, passes, passes},
 	forbidden:     {asks, asks, warns, blocks},
 	leavesNodes:   {asks, asks, passes, blocks},
 	collides:      {blocks, blocks, passes, passes},
@@ -75,6 +85,8 @@ func TestOneVerdict(t *testing.T) {
 		"values":     {throughValues, func(p policy) reaction { return p.edit }, 10},
 		"edit":       {throughEdit, func(p policy) reaction { return p.edit }, 10},
 		"diff":       {throughPreview, func(p policy) reaction { return p.preview }, len(changes)},
+		"job":        {throughJob, policy.gate, len(changes)},
+		"hook":       {throughHook, policy.gate, len(changes)},
 		"validate":   {throughValidate, func(p policy) reaction { return p.validate }, len(changes)},
 		"reconcile":  {throughReconcile, func(p policy) reaction { return p.update }, len(changes)},
 		"controller": {throughController, func(p policy) reaction { return p.update }, len(changes)},
@@ -162,7 +174,7 @@ func (s verdictSite) pushEach(t *testing.T, changes []objectChange, edit func(ob
 			Change struct{ Findings []finding.Finding }
 		}
 		switch {
-		case code == 1 && strings.Contains(stderr, "--yes"):
+		case code == 1 && strings.Contains(stderr, "to write it anyway"):
 			got[c.app()] = observed{asks, stderr}
 		case code == 2 || json.Unmarshal(stdout, &report) != nil:
 			t.Errorf("%s: the command failed: %s", c.name, stderr)

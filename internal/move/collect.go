@@ -34,8 +34,10 @@ type CollectRequest struct {
 	Write
 	// Accept lists the apps whose custom file may be replaced even if the submitter never saw it.
 	Accept []app.ID
-	// AcceptRisks lists the apps whose submission is taken even if it loses data, has no effect or could not be checked.
+	// AcceptRisks lists the apps whose submission is taken even if it does harm, has no effect or could not be checked.
 	AcceptRisks []app.ID
+	// AcceptLosses is as in decision.Writer.
+	AcceptLosses []string
 	// CatalogNamespace is the namespace with the published schemas.
 	CatalogNamespace string
 	// SkipCI adds [ci skip] to the commit's subject, so that apl-operator starts no round for it.
@@ -112,6 +114,7 @@ func Collect(ctx context.Context, deps Deps, request CollectRequest) (result Col
 func (r *run) submissionReviewer(request CollectRequest, in collect.Input) inventory.Reviewer {
 	review := &reviewer{run: r, helm: request.Helm, submitted: true, controller: request.Interrupt != nil, interrupt: request.Interrupt}
 	review.acceptedRisks = request.AcceptRisks
+	review.acceptedLosses = request.AcceptLosses
 	review.liveApp = func(ctx context.Context, id app.ID) *argocd.Application {
 		a, _ := in.Application(ctx, id.Name()) // The plan has just read it, and has reported any error.
 		return a

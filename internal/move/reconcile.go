@@ -7,6 +7,7 @@ import (
 	"maps"
 	"path"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/livefields"
@@ -43,8 +44,10 @@ type ReconcileRequest struct {
 	Restore bool
 	// ChartsLackHistory is true if the local folder of Deps.Charts is no git clone, so that it has one revision at most.
 	ChartsLackHistory bool
-	// AcceptRisks lists the apps that get their update even if it loses data, fails or could not be checked.
+	// AcceptRisks lists the apps that get their update even if it does harm, fails or could not be checked.
 	AcceptRisks []app.ID
+	// AcceptLosses is as in decision.Writer.
+	AcceptLosses []string
 	// History is the history of Deps.Repo. If it is set, the run is unattended: it has limited time for charts, and
 	// writes a commit message that names the apps, the keys and the cause.
 	History commit.History
@@ -91,7 +94,8 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 	}
 	review := &reviewer{run: r, helm: request.Helm, flags: request.Objects.Flags, controller: request.History != nil,
 		liveApp: in.liveApp, recorded: in.recorded, newCluster: request.Restore || in.guard.isOfOtherCluster(),
-		chartsLackHistory: request.ChartsLackHistory, acceptedRisks: request.AcceptRisks, acceptedSecrets: request.Options.AcceptSecrets}
+		chartsLackHistory: request.ChartsLackHistory, acceptedRisks: request.AcceptRisks, acceptedSecrets: request.Options.AcceptSecrets,
+		acceptedLosses: request.AcceptLosses, upcoming: sync.OnceValue(in.managedFiles)}
 	if deps.Charts != nil {
 		in.Reviewer = review
 	}

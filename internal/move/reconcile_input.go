@@ -17,6 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
 // planInput is the input of a plan, with the findings from reading it.
@@ -36,6 +37,17 @@ type planInput struct {
 func (in *planInput) liveApp(_ context.Context, id app.ID) *argocd.Application {
 	a, _ := argocd.Find(in.apps, id.Name())
 	return a
+}
+
+// managedFiles returns the values that the platform has computed for each of its apps, by the path of the app's managed file.
+func (in *planInput) managedFiles() map[string][]byte {
+	files := map[string][]byte{}
+	for r := range in.Registry.All() {
+		if text, _, err := in.Managed.Read(r.ID); err == nil { // The plan reports values that cannot be read.
+			files[layout.ManagedFile(r.ID)] = text
+		}
+	}
+	return files
 }
 
 // reconcileInput reads everything that the plan is made from.

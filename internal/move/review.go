@@ -42,6 +42,10 @@ type reviewer struct {
 	// acceptedRisks holds the apps for which a person has agreed to what would hold them, and acceptedSecrets those that may get
 	// another value at an excepted place.
 	acceptedRisks, acceptedSecrets []app.ID
+	// acceptedLosses is as in decision.Writer.
+	acceptedLosses []string
+	// upcoming is as in cause.Repo.
+	upcoming func() map[string][]byte
 	// liveApp returns an app's Application in the cluster, or nil.
 	liveApp func(ctx context.Context, id app.ID) *argocd.Application
 	// recorded is nil unless the run's input is a recording.

@@ -143,7 +143,7 @@ func (r *reviewer) prepare(ctx context.Context, source chart.Source) (err error)
 	r.cache = &ChartCache{Store: r.store, Helm: r.helm}
 	r.offline = &ChartCache{Store: r.store.CacheOnly(), Helm: r.helm}
 	r.rules = check.NewCustom(r.config, secret.New(), schema.NewCache(nil))
-	definitions := &cause.Repo{Files: r.inventory(ctx), Cluster: r.known}
+	definitions := &cause.Repo{Files: r.inventory(ctx), Cluster: r.known, Upcoming: r.upcoming}
 	// Read CRDs from the charts of other apps only for a user's change. A platform update can change those CRDs too, and
 	// should not wait for all charts.
 	if r.submitted {

@@ -13,9 +13,11 @@ import (
 
 // decide returns the findings about a change, with an error for each that holds the app.
 func (r *reviewer) decide(c change, found reviewed) []finding.Finding {
-	writer := decision.Writer{Follows: true, HasOverrides: r.hasUserValues(c), HasAgreed: slices.Contains(r.acceptedRisks, c.id)}
+	writer := decision.Writer{Follows: true, HasOverrides: r.hasUserValues(c), AcceptedLosses: r.acceptedLosses}
+	writer.HasAgreed = slices.Contains(r.acceptedRisks, c.id)
 	lowered := config.SeveritiesBelowError(r.config) // .apl.yaml may let a change through, but must never block one.
 	brought := lowered.Apply(found.brought)
+	consent := decision.Decide(writer, brought...).Consent("--accept-risks=" + c.id.String())
 	for i := range brought {
 		f := &brought[i]
 		_, isLowered := lowered[f.Rule]
@@ -24,7 +26,7 @@ func (r *reviewer) decide(c change, found reviewed) []finding.Finding {
 			r.explain(f, c)
 		case answer == decision.Ask && !isLowered:
 			f.Severity = finding.Error
-			f.Next = finding.JoinAdvice("; or ", f.Next, r.stepToAccept(c))
+			f.Next = finding.JoinAdvice("; or ", f.Next, r.stepToAccept(consent))
 		case f.Rule == decision.RuleUnchecked && !writer.HasOverrides:
 			f.Severity = finding.Info
 		}
@@ -41,16 +43,15 @@ func (r *reviewer) explain(f *finding.Finding, c change) {
 	f.Next = finding.Prose("edit "+c.after.custom.Name+": ") + f.Next
 }
 
-// stepToAccept returns the advice with which a person lets a held change through.
-func (r *reviewer) stepToAccept(c change) finding.Advice {
-	flag := "--accept-risks=" + c.id.String()
+// stepToAccept returns the advice with which a person lets a held change through. It takes the flags that give the consent.
+func (r *reviewer) stepToAccept(flags string) finding.Advice {
 	switch {
 	case r.submitted: // The submitter reads this too.
-		return "a maintainer can take it all the same: " + finding.Command("kubectl apl collect "+flag+pushFlag(r.write))
+		return "a maintainer can take it all the same: " + finding.Command("kubectl apl collect "+flags+pushFlag(r.write))
 	case r.controller:
-		return "take it all the same: " + finding.Command("kubectl apl reconcile "+flag+pushFlag(r.write))
+		return "take it all the same: " + finding.Command("kubectl apl reconcile "+flags+pushFlag(r.write))
 	}
-	return finding.Prose("to take it all the same, add " + flag)
+	return finding.Prose("to take it all the same, add " + flags)
 }
 
 func pushFlag(write Write) string {

@@ -132,14 +132,16 @@ func (r *reviewer) state(c change, files appFiles, loaded *chart.Chart) cause.Ap
 	return cause.NewApp(a, loaded, r.known)
 }
 
-// problems returns findings for the new problems in result. It reports those that the custom values cause, and those
-// that make the API server refuse an object. Without an earlier state, nothing shows that the change brings a problem of the chart.
+// problems returns findings for the new problems in result.
+// Without an earlier state, nothing shows that the change brings a problem of the chart.
 func (r *reviewer) problems(c change, result cause.Result, hasEarlierState bool) (found reviewed) {
-	var certain, doubtful []cause.Problem
+	var certain, doubtful, suspect []cause.Problem
 	for _, p := range result.Problems {
 		switch {
 		case !p.New: // The app had this problem before the change.
-		case !p.Custom && !p.Refuses(): // The custom values are not the cause, and the sync still works.
+		case !p.Custom && p.HadDuplicate: // Its cause is older than the change.
+		case !p.Custom && !p.Refuses():
+			suspect = append(suspect, p)
 		case p.Type == dryrun.Immutable && c.stuck:
 			// HEAD does not sync, so the cluster has older objects. The change may restore their value of the field.
 			doubtful = append(doubtful, p)
@@ -164,6 +166,12 @@ func (r *reviewer) problems(c change, result cause.Result, hasEarlierState bool)
 			continue
 		}
 		found.brought = append(found.brought, f)
+	}
+	for _, f := range result.Findings(suspect, detector) {
+		if hasEarlierState {
+			f.Severity = finding.Warning
+			found.brought = append(found.brought, f)
+		}
 	}
 	for _, f := range result.Findings(doubtful, detector) {
 		f.Severity = finding.Warning

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
@@ -16,6 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -35,13 +37,16 @@ type describer struct {
 	schemas  *schema.Cache
 	// known returns what the known apps account for.
 	known func() graph.Ledger
+	// inChangedFiles is the result of tokensOfBase.
+	inChangedFiles secretvalues.InGit
 	// unjudged holds why objects that the change may break could not be judged, by their app.
 	unjudged map[*graph.Pair]error
 	// checksKeys is true if new keys that no chart reads are reported.
 	checksKeys bool
 	// isValidation is true in a run of Validate.
 	isValidation bool
-	// isHelmAssumed, isRollback and history come from the Request.
+	// The other fields come from the Request.
+	secretChecks  *check.Custom
 	isHelmAssumed bool
 	isRollback    bool
 	history       func() *filelog.Log
@@ -84,6 +89,7 @@ func (c *description) tryKeys(ctx context.Context) {
 			c.overridden = append(c.overridden, rendered.OverriddenValues(before, after)...)
 		}
 	})
+	c.checkLeaks(ctx)
 	if c.checksKeys || c.isValidation {
 		c.checkEntries(ctx)
 		c.checkChartCopies()
@@ -99,7 +105,7 @@ func (c *description) describe(ctx context.Context, assumptions []result.Assumpt
 	c.Assumptions = assumptions
 	c.Random = c.RandomFields
 	c.Judged = synced.Counts(true) // counts only the added and changed objects
-	c.FailsInBase = c.failsInBase()
+	c.compareFailures()
 	c.describeObjects(synced)
 	c.describeReplacements(synced)
 	c.Findings = append(c.Findings, keyFindings...)

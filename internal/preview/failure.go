@@ -34,17 +34,25 @@ func (c *description) failureIn(side *source.Side, err error) finding.Finding {
 	return f
 }
 
-// failsInBase reports whether the base does not render, and the change adds no failure to that.
-func (c *description) failsInBase() bool {
+// compareFailures sets FailsInBase and NeverRenders. A base that was skipped may well render, so a failure after it is new.
+func (c *description) compareFailures() {
 	before, after := c.Before.Failed, c.After.Failed
-	if before == nil || after == nil || graph.IsSkipped(before) {
-		return before != nil
+	if before == nil || graph.IsSkipped(before) {
+		return
+	}
+	if after == nil {
+		c.FailsInBase = true
+		return
 	}
 	repo := c.apps.Repo
-	checkBase := func([]string) []finding.Finding { return []finding.Finding{c.failureIn(repo.Base, before)} }
+	inBase, inWorkTree := c.failureIn(repo.Base, before), c.failureIn(repo.Work, after)
 	change := baseline.New(repo.Base.Tree.ReadFile, repo.Work.Tree.ReadFile, c.apps.Changes.Paths, c.detector)
-	added, _ := change.Split([]finding.Finding{c.failureIn(repo.Work, after)}, checkBase)
-	return len(added) == 0
+	added, _ := change.Split([]finding.Finding{inWorkTree}, func([]string) []finding.Finding { return []finding.Finding{inBase} })
+	c.FailsInBase = len(added) == 0
+	c.NeverRenders = c.IsBrokenGuess || change.IsSame(inBase, inWorkTree)
+	if root := c.Pair.Root(); root.Node().Guessed && root.StandsFor == nil {
+		c.Guess = root.Name()
+	}
 }
 
 // failure reports why the work tree does not render. Where it can, it points to the value that is the cause.

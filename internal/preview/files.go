@@ -1,6 +1,7 @@
 package preview
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"path"
@@ -8,6 +9,7 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
@@ -28,7 +30,12 @@ func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[s
 		case apps.Work.Tree.Escapes(name) && !apps.Base.Tree.Escapes(name):
 			entries = append(entries, escapingLink(name))
 		case failedGuesses[name] != nil:
-			entries = append(entries, unowned(name, fmt.Sprintf("%s (%v)", advice, failedGuesses[name])))
+			entry := unowned(name, fmt.Sprintf("%s (%v)", advice, failedGuesses[name]))
+			if broken, isBroken := errors.AsType[assume.BrokenGuessError](failedGuesses[name]); isBroken {
+				entry.NeverRenders = true
+				entry.Guess = broken.Guess
+			}
+			entries = append(entries, entry)
 		case !apps.IsUnowned(name, l):
 		case onOtherBranch().Covers(name):
 			entries = append(entries, unowned(name, "only apps that follow another branch are known to read it"))

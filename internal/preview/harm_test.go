@@ -1,6 +1,7 @@
 package preview
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -32,7 +33,7 @@ func runHarmCases(t *testing.T, common files, cases map[string]harmCase) {
 			got := result.FailOn{result.Harm, string(result.NotCompared)}.Found(report)
 			for _, a := range report.Apps {
 				for _, f := range a.Findings {
-					if f.Severity != finding.Info {
+					if f.Severity != finding.Info && !slices.Contains(got, f.Rule) {
 						got = append(got, f.Rule)
 					}
 				}
@@ -215,7 +216,7 @@ func TestAssumedJsonnet(t *testing.T) {
 	const login = "{apiVersion: 'v1', kind: 'Secret', metadata: {name: 'login'}, data: {password: password}}"
 	runHarmCases(t, plainApp(), map[string]harmCase{
 		"a fixed value": {change: files{"db/main.jsonnet": "local password = 'xxx';\n" + login}, want: "refused not-compared"},
-		"an argument":   {change: files{"db/main.jsonnet": "function(password='xxx')\n" + login}, want: "not-compared object-suspect"},
+		"an argument":   {change: files{"db/main.jsonnet": "function(password='xxx')\n" + login}, want: "object-suspect not-compared"},
 	})
 }
 

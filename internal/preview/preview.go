@@ -9,6 +9,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
@@ -56,6 +57,8 @@ type Request struct {
 	Manifests bool
 	// KeysChecked is true if the caller has checked that the charts read the new keys of the values.
 	KeysChecked bool
+	// SecretChecks has the exceptions for the values that reach a Secret. It is nil if the caller has looked for those itself.
+	SecretChecks *check.Custom
 	// IsRollback is true if the later side stands for the inline values that the apps go back to.
 	IsRollback bool
 	// MayDeclare is that of render.Loader.
@@ -196,6 +199,7 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	d := &describer{
 		apps: apps, platform: operated, causes: newCauses(apps, pairs), answers: answers,
 		detector: request.Detector, schemas: request.Schemas, checksKeys: !request.KeysChecked, history: request.History,
+		secretChecks: request.SecretChecks, inChangedFiles: tokensOfBase(apps),
 		isHelmAssumed: request.IsHelmAssumed, isRollback: request.IsRollback, isValidation: request.isNew != nil,
 		unjudged: relations.Unjudged(problems), known: sync.OnceValue(func() graph.Ledger { return apps.NewLedger(found.Known) }),
 	}

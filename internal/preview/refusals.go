@@ -75,6 +75,9 @@ func (c *description) noteAnswer(subject string, answer dryrun.Answer, trees ...
 	for _, p := range answer.Suspect[:min(len(answer.Suspect), syncrisk.MaxReasons)] {
 		f := finding.Finding{Severity: finding.Warning, Message: p.Message, Next: p.Next}
 		f.Rule = dryrun.RuleOfSuspect(p)
+		if p.CannotBeMeant && !c.isValidation && !c.isRollback { // Only a change has just been typed.
+			f.Severity = finding.Error
+		}
 		note(f, p)
 	}
 	if len(answer.Inherited) > 0 {

@@ -3,6 +3,7 @@ package preview
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -69,8 +70,11 @@ func findApps(ctx context.Context, repo *source.Repo, request Request, workers *
 // Close ends the processes that run Kustomize and Jsonnet.
 func (a *Apps) Close() { a.Workers.Close() }
 
+// ErrNoApps means that a repo has nothing to preview.
+var ErrNoApps = errors.New("has no Argo CD Application or ApplicationSet")
+
 func errNoApps(repo *source.Repo) error {
-	return fmt.Errorf("%s has no Argo CD Application or ApplicationSet; pass the clone that has them with --repo", repo.Root)
+	return fmt.Errorf("%s %w; pass the clone that has them with --repo", repo.Root, ErrNoApps)
 }
 
 // Render renders the named apps, or all, and sorts them by name. It assumes no APIs. What cannot be rendered is part of the result,

@@ -34,6 +34,8 @@ type Finding struct {
 	Identity [sha256.Size]byte `json:"-"`
 	// OtherFile is the file that File conflicts with, as when both define one object, or "".
 	OtherFile string `json:"-"`
+	// Lost names the object whose data a change deletes, as --accept-data-loss takes it. It is "" for any other finding.
+	Lost string `json:"-"`
 	// Secret is zero unless the finding is about a secret.
 	Secret Secret `json:"-"`
 }

@@ -77,7 +77,7 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 	}
 	p.request.FetchFor = p.request.Apps
 	p.request.Manifests = o.View().ShowsWholeChanges()
-	result, err := o.runPreview(ctx, p.repo, p.request)
+	result, err := o.checkChange(ctx, p)
 	if err != nil {
 		return err
 	}
@@ -85,8 +85,19 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 		result.Notes = append(result.Notes, age)
 	}
 	result.Hide(o.hiddenInBase(p.repo))
-	result.AcceptLosses(o.newlyAcceptedLosses(p.repo), p.request.Detector)
 	return o.finishPreview(result, p.repo.Root, failOn)
+}
+
+// checkChange previews a change that was typed by hand, with the consent that .apl.yaml gives.
+func (o *diffOptions) checkChange(ctx context.Context, p *openedPreview) (*result.Report, error) {
+	p.request.SecretChecks = o.secretChecks(p.repo, p.request)
+	previewed, err := o.runPreview(ctx, p.repo, p.request)
+	if err != nil {
+		return nil, err
+	}
+	added, lowered := o.acceptedChanges(p.repo)
+	previewed.Accept(added, lowered, p.request.Detector)
+	return previewed, nil
 }
 
 // openWithBase is source.Open. An unchanged checkout of an earlier commit of the revision has nothing to merge, so by default it is

@@ -7,9 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
@@ -23,7 +24,10 @@ func (o *diffOptions) finishPreview(previewed *result.Report, root string, failO
 	r.Subject = fmt.Sprintf("%s: the work tree against %s (%.12s)", filepath.Base(root), o.base.revision, previewed.Base)
 	if failOn != nil {
 		found := failOn.Found(previewed)
-		r.Add(view.AcceptedLosses(previewed, slices.Contains(found, string(syncrisk.DataLoss))))
+		isBlocking := func(f finding.Finding) bool {
+			return slices.Contains(failOn, result.Harm) || slices.Contains(found, f.Rule)
+		}
+		r.Add(view.Accepted(previewed, group.Where(previewed.Stopping(), isBlocking)))
 		return o.Finish(r, previewed, len(found) > 0, cli.Outcome{Text: failOnOutcome(previewed, failOn, found)})
 	}
 	err := o.Finish(r, previewed, false, cli.Outcome{})

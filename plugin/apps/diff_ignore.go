@@ -5,14 +5,17 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"path"
 	"path/filepath"
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitmatch"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
@@ -54,18 +57,34 @@ func (o *diffOptions) hiddenInBase(repo *source.Repo) (hidden []config.HiddenCha
 	return hidden
 }
 
-// newlyAcceptedLosses returns the entries of preview.dataLoss that the change adds. So a reviewer sees each, and an old one accepts nothing.
-func (o *diffOptions) newlyAcceptedLosses(repo *source.Repo) (added []config.AcceptedLoss) {
+// acceptedChanges returns the entries of preview.dataLoss and preview.accept that the change adds. So a reviewer sees each, and an old
+// one accepts nothing. It also returns the rules that the base has lowered.
+func (o *diffOptions) acceptedChanges(repo *source.Repo) (added []config.Acceptance, lowered config.Severities) {
+	lowered = config.Severities{}
 	for _, folder := range foldersDownTo(repo.Root, cmp.Or(o.Repo.Dir, ".")) {
 		before, errBefore := readConfigOf(repo.Base, folder+layout.ConfigFile)
 		after, errAfter := readConfigOf(repo.Work, folder+layout.ConfigFile)
 		if errBefore != nil || errAfter != nil { // Both have been reported.
 			continue
 		}
-		isNew := func(entry config.AcceptedLoss) bool { return !slices.Contains(before.PreviewDataLoss, entry) }
-		added = append(added, group.Where(after.PreviewDataLoss, isNew)...)
+		isNew := func(entry config.Acceptance) bool { return !slices.Contains(before.PreviewAccepted, entry) }
+		added = append(added, group.Where(after.PreviewAccepted, isNew)...)
+		maps.Copy(lowered, config.SeveritiesBelowError(before))
 	}
-	return added
+	return added, lowered
+}
+
+// secretChecks returns the checks with the exceptions of the work tree's .apl.yaml, since the change that adds a secret adds its
+// exception too. An invalid file has none.
+func (o *diffOptions) secretChecks(repo *source.Repo, request preview.Request) *check.Custom {
+	settings := &config.Config{}
+	for _, folder := range foldersDownTo(repo.Root, cmp.Or(o.Repo.Dir, ".")) {
+		if file, err := readConfigOf(repo.Work, folder+layout.ConfigFile); err == nil {
+			settings.Secrets = append(settings.Secrets, file.Secrets...)
+			settings.Rules = append(settings.Rules, file.Rules...)
+		}
+	}
+	return check.NewCustom(settings, request.Detector, request.Schemas)
 }
 
 // recordingInBase returns the recording that the nearest .apl.yaml of the base names. It is read from the base too, so

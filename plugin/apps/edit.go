@@ -53,7 +53,7 @@ KUBE_EDITOR or EDITOR. Checks, previews and commits what you save.`,
 	f.Mark(cli.Rare, "write")
 	o.addArgoEditFlags(f)
 	delete(f.Lookup("dry-run").Annotations, cli.Rare) // For edit, --dry-run is not a rarely used flag.
-	f.Lookup("yes").Usage = "do not ask, even if the edit loses data or has no effect"
+	f.Lookup("yes").Usage = "do not ask, even if the edit does harm or has no effect"
 	return o.Cmd
 }
 

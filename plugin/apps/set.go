@@ -98,7 +98,8 @@ func (o *setOptions) addFrom(f cli.Flags) {
 func (o *valuesOptions) addEditFlags(f cli.Flags, pushUsage string) {
 	f.StringVarP(&o.message, "message", "m", "", "your `REASON`, for the commit message")
 	f.BoolVar(&o.Push, "push", false, pushUsage)
-	f.AddYes("write even if that loses data or has no effect")
+	f.AddYes("write even if that does harm or has no effect")
+	f.AcceptDataLoss()
 	f.BoolVar(&o.allowImmutable, "allow-immutable", false, "accept an edit of an immutable field, such as a volume's size, and print the steps")
 	f.AddDryRun()
 	f.AddWait()
@@ -108,6 +109,7 @@ func (o *valuesOptions) addEditFlags(f cli.Flags, pushUsage string) {
 	f.WritesRepo()
 	f.Output(cli.Formats()...)
 	f.Mark(cli.Rare, "root-app", "schema-dir", "allow-immutable", "dry-run")
+	o.Cmd.RunE = o.refusingWithoutChart(o.Cmd.RunE)
 }
 
 func (o *setOptions) run(ctx context.Context, args []string) error {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/applist"
@@ -185,6 +186,9 @@ func (o *undoOptions) writeFlags() (flags []string) {
 		if o.Has(name) {
 			flags = append(flags, "--"+name)
 		}
+	}
+	if len(o.AcceptedLosses) > 0 {
+		flags = append(flags, "--"+decision.LossFlag+"="+strings.Join(o.AcceptedLosses, ","))
 	}
 	if o.Cmd.Flags().Changed("root-app") {
 		flags = append(flags, "--root-app="+o.rootApp)

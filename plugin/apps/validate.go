@@ -54,7 +54,7 @@ type validateOptions struct {
 	unchecked, others int
 	// old holds the findings that the base has too, with each version of Helm. The result of the checks lacks them.
 	old []finding.Finding
-	// addOnFindings holds the findings about the add-ons of a values repo, which the result of the checks has too.
+	// addOnFindings holds what the preview has found in a values repo, as about its add-ons. The result of the checks has it too.
 	addOnFindings []finding.Finding
 }
 
@@ -165,6 +165,11 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 	}
 	if o.chartsOptional {
 		result.Findings = config.Severities{check.RuleChart: finding.Warning}.Apply(result.Findings)
+	}
+	if checksValuesRepo && !o.skipCharts {
+		if err := o.checkStagedChange(ctx, o.ConfigDir(), paths, result); err != nil {
+			return err
+		}
 	}
 	read := func(name string) ([]byte, error) {
 		if o.texts != nil {

@@ -53,6 +53,9 @@ func (o *validateOptions) runInArgoRepo(ctx context.Context, names []string) err
 	if err != nil {
 		return err
 	}
+	if err := o.checkStagedChange(ctx, tree.Dir, names, result); err != nil {
+		return err
+	}
 	// The work tree's lines may not be the staged ones, and a file of manifests can have a Secret, so no excerpt is shown.
 	noExcerpts := func(string) ([]byte, error) { return nil, fs.ErrNotExist }
 	return o.printResult(result, rulesOf(slices.Concat(result.Findings, o.lowerOld())), noExcerpts)

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -40,12 +41,35 @@ func (o *validateOptions) withStaged(run func(*cobra.Command, []string) error) f
 			return fmt.Errorf("--staged: %w", err)
 		}
 		defer os.RemoveAll(o.StagedDir) //nolint:errcheck // does not affect the result, and the folder is private
-		o.stagedChanges, err = repo.CheckoutStaged(cmd.Context(), o.Getenv(cli.GitIndexFile), o.StagedDir, o.changedSince, "env")
-		if err = cmp.Or(err, os.MkdirAll(filepath.Join(o.StagedDir, "env"), 0o700)); err != nil {
+		if err := o.copyStaged(cmd.Context(), repo); err != nil {
 			return fmt.Errorf("--staged: %w", err)
 		}
 		return run(cmd, args)
 	}
+}
+
+// copyStaged fills StagedDir with the files that the checks read. Only the staged .apl.yaml tells whether a recording is among them.
+func (o *validateOptions) copyStaged(ctx context.Context, repo *gitrepo.Repo) error {
+	checkOut := func(folders ...string) (err error) {
+		o.stagedChanges, err = repo.CheckoutStaged(ctx, o.Getenv(cli.GitIndexFile), o.StagedDir, o.changedSince, folders...)
+		return cmp.Or(err, os.MkdirAll(filepath.Join(o.StagedDir, "env"), 0o700))
+	}
+	if err := checkOut("env"); err != nil {
+		return err
+	}
+	tree, err := repotree.Open(o.StagedDir)
+	if err != nil {
+		return err
+	}
+	settings, _ := tree.Config() // The command reports a faulty file.
+	tree.Close()
+	if settings.Recording == "" {
+		return nil
+	}
+	if err := cmp.Or(os.RemoveAll(o.StagedDir), os.Mkdir(o.StagedDir, 0o700)); err != nil {
+		return err
+	}
+	return checkOut("env", path.Clean(settings.Recording))
 }
 
 // setOldApart returns the findings of a values repo that the staged files add, and records the others. It checks HEAD as the staged

@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/ideschema"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
@@ -140,7 +141,7 @@ func (o *valuesOptions) edits() bool { return slices.ContainsFunc(editFlags(), o
 
 // complete checks the flags against each other.
 func (o *valuesOptions) complete() error {
-	for _, name := range []string{"write", "push", "message", "yes", "allow-immutable", "file"} {
+	for _, name := range []string{"write", "push", "message", "yes", decision.LossFlag, "allow-immutable", "file"} {
 		if o.Has(name) && !o.edits() {
 			return fmt.Errorf("--%s needs an edit, such as --set or --unset", name)
 		}

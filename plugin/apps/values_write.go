@@ -6,11 +6,15 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/spf13/cobra"
+
 	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
@@ -22,6 +26,19 @@ func (o *valuesOptions) forEdit(names ...string) purpose {
 	addsNoValues := o.edits() && !o.sets() // --unset or --keep
 	// --unset only restores the platform's own value, so it needs a chart only if a flag says where to get one.
 	return purpose{names: names, writes: o.apply, head: o.head, chartOptional: addsNoValues && !hasChartFlag}
+}
+
+// refusingWithoutChart wraps a command, so that an edit whose chart cannot be had ends as a refusal: nothing could check it.
+func (o *valuesOptions) refusingWithoutChart(run func(*cobra.Command, []string) error) func(*cobra.Command, []string) error {
+	return func(cmd *cobra.Command, args []string) error {
+		err := run(cmd, args)
+		onlyReads := cmd.Name() == "values" && !o.edits()
+		lacksChart := errors.Is(err, chart.ErrOffline) || errors.Is(err, chart.ErrUnreachable) || errors.Is(err, render.ErrUnavailable)
+		if onlyReads || !lacksChart {
+			return err
+		}
+		return cli.RefusalError{Cause: err}
+	}
 }
 
 // editRequest returns a request with the options that all edits share, such as the reason and whether to write. The
@@ -79,8 +96,8 @@ func (o *valuesOptions) onlyShown(d decision.Decision) cli.Outcome {
 	wouldWrite := isEditCommand || o.Cmd.Flags().Changed("write") || o.Cmd.Flags().Changed("push")
 	write, push := "--write", "--push"
 	if d.Answer == decision.Ask {
-		write += " --yes"
-		push += " --yes"
+		write += " " + o.Consent(d)
+		push += " " + o.Consent(d)
 	}
 	ending := cli.Outcome{Text: "Dry run: nothing was written.", Next: finding.Prose("run the same command with " + write + " in place of --dry-run")}
 	switch {

@@ -38,6 +38,8 @@ type Command struct {
 	Push          bool
 	// Yes is true if the user has agreed in advance to what the command would ask.
 	Yes bool
+	// AcceptedLosses names the objects whose data the command may delete.
+	AcceptedLosses []string
 	// Retry is the command that goes on after a failed push or wait, if that is not the same command.
 	Retry finding.Advice
 	// ArgoRoot is the top of the work tree once a command has found that it runs outside a values repo, and otherwise "".

@@ -15,8 +15,6 @@ import (
 // ErrNotConfirmed means that the user has not agreed to a question.
 var ErrNotConfirmed = errors.New("not confirmed")
 
-var errNoTerminal = errors.New("standard input is not a terminal; confirm with --yes")
-
 // maxAnswer limits the length of an answer, in bytes.
 const maxAnswer = 1024
 
@@ -26,10 +24,11 @@ func (s Streams) Interactive() bool {
 	return ok && term.IsTerminal(int(file.Fd()))
 }
 
-// Confirm prompts on the terminal, and returns nil if the user types one of the accepted answers.
+// Confirm prompts on the terminal, and returns nil if the user types one of the accepted answers. Any other answer, and
+// the lack of a terminal, give a RefusalError.
 func (s Streams) Confirm(ctx context.Context, question string, yes ...string) error {
 	if !s.Interactive() {
-		return errNoTerminal
+		return RefusalError{errors.New("standard input is not a terminal; confirm with --yes")}
 	}
 	s.Quiet()
 	fmt.Fprint(s.ErrOut, FitMessage(s.ErrOut, question))
@@ -38,7 +37,7 @@ func (s Streams) Confirm(ctx context.Context, question string, yes ...string) er
 		return fmt.Errorf("read the answer: %w", err)
 	}
 	if !slices.Contains(yes, strings.TrimSpace(line)) {
-		return ErrNotConfirmed
+		return RefusalError{ErrNotConfirmed}
 	}
 	return nil
 }

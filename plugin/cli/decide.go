@@ -5,7 +5,10 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/spf13/cobra"
+
 	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -14,14 +17,20 @@ import (
 
 // This file carries out the decision on a person's write: it asks, and words the refusal.
 
-const runWithYes = "to write it anyway, run the same command with --yes"
-
 // AddYes adds --yes, which agrees in advance to what a write would ask about.
 func (f Flags) AddYes(usage string) { f.BoolVarP(&f.Command.Yes, "yes", "y", false, usage) }
 
+// AcceptDataLoss adds the flag that agrees in advance to the loss of some objects' data.
+func (f Flags) AcceptDataLoss() {
+	f.StringSliceVar(&f.Command.AcceptedLosses, decision.LossFlag, nil, "accept that the data of `NAMESPACE/KIND/NAME` is deleted; takes a list")
+	f.Complete(decision.LossFlag, cobra.NoFileCompletions)
+	f.Mark(Rare, decision.LossFlag)
+}
+
 // AcceptRisks adds the counterpart of --yes for a command that changes many apps. The subject says what each app gets.
 func (f Flags) AcceptRisks(apps *[]string, subject string) {
-	f.StringSliceVar(apps, "accept-risks", nil, "take the "+subject+" of APP,APP even if it loses data, is futile or unchecked")
+	f.StringSliceVar(apps, "accept-risks", nil, "take the "+subject+" of APP,APP even if it does harm, is futile or unchecked")
+	f.AcceptDataLoss()
 	f.Complete("accept-risks", CompleteApps(RepoApps(&f.Command.Repo.Dir)).List)
 }
 
@@ -32,7 +41,7 @@ func (c *Command) AcceptedRisks(ctx context.Context, names []string) ([]app.ID, 
 
 // Decide returns what becomes of this command's write, given the findings that it brings.
 func (c *Command) Decide(brought []finding.Finding) decision.Decision {
-	return decision.Decide(decision.Writer{HasAgreed: c.Yes}, brought...)
+	return decision.Decide(decision.Writer{HasAgreed: c.Yes, AcceptedLosses: c.AcceptedLosses}, brought...)
 }
 
 // Asks reports whether permit is going to ask. The caller must show its report first.
@@ -61,7 +70,11 @@ func (c *Command) Permit(ctx context.Context, d decision.Decision) (goesOn bool,
 
 // ask names the worst cause of a decision at the terminal, and reports whether the user agrees.
 func (c *Command) ask(ctx context.Context, d decision.Decision) (bool, error) {
-	err := c.Streams.Confirm(ctx, "Go on, although "+view.Cause(d.Causes[0])+"? [y/N]", "y", "yes")
+	cause := view.Cause(d.Causes[0])
+	if losses := d.Losses(); losses != nil {
+		cause = "the change deletes the data of " + phrase.Printable(phrase.List(losses, report.Few))
+	}
+	err := c.Streams.Confirm(ctx, "Go on, although "+cause+"? [y/N]", "y", "yes")
 	if errors.Is(err, ErrNotConfirmed) {
 		return false, nil
 	}
@@ -110,7 +123,8 @@ func (c *Command) Stopped(d decision.Decision) Outcome {
 	cause := d.Causes[0]
 	ending := Outcome{Text: "Nothing was written.", Next: c.stepFor(cause)}
 	if d.Answer == decision.Ask {
-		ending = Outcome{Text: "Nothing was written, because there is no terminal to ask.", Next: runWithYes}
+		ending.Text = "Nothing was written, because there is no terminal to ask."
+		ending.Next = finding.Prose("to write it anyway, run the same command with " + c.Consent(d))
 	}
 	if !c.HumanReadable() { // Nobody sees the report, which has the cause and the next step.
 		c.PrintMessage(finding.JoinAdvice("; ", finding.Prose("refused: "+escaped(view.Cause(cause))), ending.Next))
@@ -118,10 +132,13 @@ func (c *Command) Stopped(d decision.Decision) Outcome {
 	return ending
 }
 
+// Consent returns the flags that a write still needs, to go on without a question.
+func (c *Command) Consent(d decision.Decision) string { return d.Consent("--yes") }
+
 // stepFor returns the next step for the cause of a refusal. For a missing chart, it names the flag that has kept it from being loaded.
 func (c *Command) stepFor(cause finding.Finding) finding.Advice {
 	switch {
-	case cause.Rule != decision.RuleUnchecked || cause.Next == "":
+	case cause.Rule != decision.RuleUnchecked || cause.Next != decision.RunWithFetch:
 		return cause.Next
 	case c.Has("skip-charts"):
 		return "run the same command without --skip-charts"
@@ -137,9 +154,9 @@ func (c *Command) stepFor(cause finding.Finding) finding.Advice {
 func (c *Command) Foretell(ending Outcome, d decision.Decision) Outcome {
 	switch d.Answer {
 	case decision.Ask:
-		ending.Text += " A write needs --yes, or your answer at a terminal."
+		ending.Text += " A write needs " + c.Consent(d) + ", or your answer at a terminal."
 		if ending.Next == RunForReal {
-			ending.Next = "run the same command with --yes in place of --dry-run"
+			ending.Next = finding.Prose("run the same command with " + c.Consent(d) + " in place of --dry-run")
 		}
 	case decision.Refuse:
 		ending.Text += " A write would be refused."

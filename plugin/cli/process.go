@@ -37,3 +37,9 @@ type Env struct {
 
 // ErrFindings makes Main return ExitFinding without a message. The command has already printed its result.
 var ErrFindings = errors.New("findings")
+
+// RefusalError makes Main print its cause, and return ExitFinding. It is for a write that is refused before there is a report.
+type RefusalError struct{ Cause error }
+
+func (e RefusalError) Error() string { return e.Cause.Error() }
+func (e RefusalError) Unwrap() error { return e.Cause }

@@ -24,6 +24,7 @@ type chartOptions struct {
 	cli.Command
 	inputs    environments.Inputs
 	charts    cli.ChartFlags
+	target    cli.ObjectFlags
 	schemaDir string
 	branch    string // if set, commit to this branch instead of the current one
 }
@@ -43,7 +44,8 @@ func (o *chartOptions) addFlags(f cli.Flags, edits bool) *cobra.Command {
 	f.Output(append(cli.Formats(), "markdown")...)
 	if edits {
 		f.AddDryRun()
-		f.AddYes("write even if that loses data or fails a sync")
+		f.AddYes("write even if that does harm or fails a sync")
+		f.AcceptDataLoss()
 		f.BoolVar(&o.Repo.NoCommit, "no-commit", false, "write the files, but do not commit them")
 		f.AddAllowDetached()
 	}

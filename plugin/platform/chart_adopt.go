@@ -42,6 +42,7 @@ would change, and asks if there are any. Exits 1 if that is not safe.`,
 	})
 	f.DurationVar(&given.timeout, "timeout", 2*time.Minute, "how long to wait for each step")
 	f.AddYes("do not ask, even if objects change, are pruned or were not compared")
+	f.AcceptDataLoss()
 	f.BoolVar(&given.acceptUnread, "accept-unread-values", false, "go on although NEW does not read a value file of OLD")
 	f.SchemaDir(&o.schemaDir)
 	o.charts.AddCache(f)

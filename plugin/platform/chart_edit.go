@@ -16,7 +16,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/move/environments"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
@@ -62,9 +61,6 @@ func (o *chartOptions) edit(ctx context.Context, check bool, makePlan chartPlann
 		}
 		result = o.commitPlan(ctx, plan, r)
 	}
-	if o.Cmd.Name() == "set" && len(plan.Commits) > 0 { // chart set does not check that the revision exists
-		r.Next = slices.Insert(r.Next, 0, "check the chart: "+finding.Command("kubectl apl validate --fetch"))
-	}
 	// The Markdown becomes the text of a pull request, so the outcome and the advice go to stderr instead.
 	if o.Format == cli.Markdown && result.Err == nil && !plan.Refused() {
 		o.PrintStderr(&report.Report{Outcome: result.Text, Next: r.Next, Undo: r.Undo})
@@ -97,14 +93,18 @@ func (o *chartOptions) newSet() *cobra.Command {
 			if source.RepoURL != "" || fleet.HasOwnRepo(app) {
 				live, _ = o.readCluster(ctx)
 			}
-			return fleet.Set(args[0], fields, live)
+			plan, err := fleet.Set(args[0], fields, live)
+			if err != nil {
+				return nil, err
+			}
+			return plan, o.checkPlan(ctx, plan)
 		})
 	}
 	f := o.Define(run, &cobra.Command{
 		Use:   "set APP[/ENV] --revision VERSION | --unset",
 		Short: "Override the chart of an app or environment",
 		Long: `Commits the override to cicd.yaml or, for a Flight environment, to its request.
-Exits 1 and writes nothing if the result is invalid, or its repo is not allowed.`,
+Exits 1 and writes nothing if the new chart would fail a sync or delete data.`,
 		Example: `  # Pin one environment
   kubectl apl chart set shop/dev --revision v1.1.0
 
@@ -118,7 +118,44 @@ Exits 1 and writes nothing if the result is invalid, or its repo is not allowed.
 	f.StringVar(&source.Path, "path", "", "the chart's folder in a git repo")
 	f.StringVar(&source.Chart, "chart", "", "the chart's name in a Helm or OCI registry")
 	f.BoolVar(&unset, "unset", false, "remove the override")
-	return o.needsEnvironments(o.addFlags(f, true))
+	return o.needsEnvironments(o.addRenderFlags(f))
+}
+
+// addRenderFlags adds the flags of a command that edits environments, and renders their charts.
+func (o *chartOptions) addRenderFlags(f cli.Flags) *cobra.Command {
+	o.target.AddTarget(f)
+	f.SchemaDir(&o.schemaDir)
+	o.charts.AddCache(f)
+	cmd := o.addFlags(f, true)
+	o.charts.AddNetwork(f, true)
+	return cmd
+}
+
+// openRenderer returns the renderer that those flags describe.
+func (o *chartOptions) openRenderer(ctx context.Context) (environments.Renderer, error) {
+	store, err := o.charts.Store()
+	if err := cmp.Or(err, o.target.Validate()); err != nil {
+		return environments.Renderer{}, err
+	}
+	schemas, err := cli.SchemaCache(o.schemaDir)
+	if err != nil {
+		return environments.Renderer{}, err
+	}
+	cli.TuneGCForSmallHeap(o.Env)
+	return o.renderer(ctx, &o.target, store, schemas), nil
+}
+
+// checkPlan renders the environments whose charts a plan changes.
+func (o *chartOptions) checkPlan(ctx context.Context, plan *environments.Plan) error {
+	if len(plan.Changes) == 0 {
+		return nil
+	}
+	renderer, err := o.openRenderer(ctx)
+	if err != nil {
+		return err
+	}
+	defer o.Streams.During(ctx, "rendering")()
+	return plan.Check(ctx, renderer)
 }
 
 func (o *chartOptions) newSync() *cobra.Command {
@@ -133,10 +170,16 @@ func (o *chartOptions) newSync() *cobra.Command {
 		return o.edit(ctx, check, func(fleet *environments.Fleet) (*environments.Plan, error) {
 			live, _ := o.readCluster(ctx)
 			plan, err := fleet.Sync(prune, live)
-			if err == nil && o.branch == "" && !o.Repo.NoCommit {
+			if err != nil {
+				return nil, err
+			}
+			if o.branch == "" && !o.Repo.NoCommit {
 				o.branch = syncBranchName(plan)
 			}
-			return plan, err
+			if check {
+				return plan, nil
+			}
+			return plan, o.checkPlan(ctx, plan)
 		})
 	}
 	f := o.Define(run, &cobra.Command{
@@ -154,12 +197,11 @@ the tenants repo. Your checkout and identity.yaml are not touched.`,
 	f.BoolVar(&check, "check", false, "write nothing, and exit 1 if a request would change")
 	f.BoolVar(&prune, "prune", false, "remove pins that only a request has")
 	f.StringVar(&o.branch, "branch", "", "branch to create (default: chart-sync-<hash>)")
-	return o.addFlags(f, true)
+	return o.addRenderFlags(f)
 }
 
 func (o *chartOptions) newUpgrade() *cobra.Command {
 	var upgrade environments.Upgrade
-	var target cli.ObjectFlags
 	run := func(ctx context.Context, _ []string) error {
 		if upgrade.To == "" {
 			return errors.New("missing --to, the new revision of the default chart")
@@ -167,14 +209,10 @@ func (o *chartOptions) newUpgrade() *cobra.Command {
 		if o.Cmd.Flags().Changed("canary") && len(upgrade.Canaries) == 0 { // an empty --canary "$VAR" must not mean all
 			return errors.New("--canary is empty; name an environment as APP/ENV")
 		}
-		store, err := o.charts.Store()
-		if err != nil {
+		if err := o.Excludes("canary", "finish"); err != nil {
 			return err
 		}
-		if err := cmp.Or(o.Excludes("canary", "finish"), target.Validate()); err != nil {
-			return err
-		}
-		schemas, err := cli.SchemaCache(o.schemaDir)
+		renderer, err := o.openRenderer(ctx)
 		if err != nil {
 			return err
 		}
@@ -182,9 +220,7 @@ func (o *chartOptions) newUpgrade() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		cli.TuneGCForSmallHeap(o.Env)
 		return o.edit(ctx, false, func(fleet *environments.Fleet) (*environments.Plan, error) {
-			renderer := o.renderer(ctx, &target, store, schemas)
 			if len(upgrade.Canaries) == 0 {
 				live, _ := o.readCluster(ctx)
 				upgrade.Live = live.Applications
@@ -212,10 +248,5 @@ or if the result would fail a sync or delete data.`,
 	f.StringSliceVar(&upgrade.Canaries, "canary", nil, "pin these environments instead")
 	f.Complete("canary", cli.CompleteEnvironments(o.candidates).List)
 	f.BoolVar(&upgrade.Finish, "finish", false, "also remove the environments' pins to that revision")
-	target.AddTarget(f)
-	f.SchemaDir(&o.schemaDir)
-	o.charts.AddCache(f)
-	cmd := o.addFlags(f, true)
-	o.charts.AddNetwork(f, true)
-	return o.needsEnvironments(cmd)
+	return o.needsEnvironments(o.addRenderFlags(f))
 }

@@ -54,6 +54,7 @@ func (o *collectOptions) run(ctx context.Context, _ []string) error {
 		return err
 	}
 	request := move.CollectRequest{Write: o.Write(), Accept: accept, CatalogNamespace: o.catalog, Helm: o.Helm}
+	request.AcceptLosses = o.AcceptedLosses
 	request.AcceptRisks, err = o.AcceptedRisks(ctx, o.risks)
 	if err != nil {
 		return err

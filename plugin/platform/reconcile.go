@@ -135,6 +135,7 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	result, err := move.Reconcile(ctx, deps, move.ReconcileRequest{
 		Write: o.Write(), Options: o.options, Helm: o.Helm, RootApp: o.rootApp, Accept: accept,
 		Objects: o.objects.Objects, AddArtifacts: o.artifacts, SkipArtifacts: o.skipArtifacts, AcceptRisks: acceptRisks, Restore: o.restore,
+		AcceptLosses:      o.AcceptedLosses,
 		ChartsLackHistory: o.charts.Dir != "" && o.Checkout(o.charts.Dir).Root == "",
 	})
 	if result.Plan == nil {

@@ -9,9 +9,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/remove"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
@@ -45,7 +47,8 @@ asking. Exits 1 if git, the settings or apl-operator would create it again.`,
 		ValidArgsFunction: cli.CompleteApps(cli.WithoutFile(&o.Repo.Dir, cli.ClusterApps(connection))).App,
 	})
 	f.BoolVar(&o.options.Orphan, "orphan", false, "keep the app's resources")
-	f.AddYes("do not ask")
+	f.AddYes("do not ask, unless data is deleted")
+	f.AcceptDataLoss()
 	f.BoolVar(&o.options.AcceptOperator, "accept-operator", false, "continue even if apl-operator may create it again")
 	f.DurationVar(&o.timeout, "timeout", 5*time.Minute, "how long to wait until it is gone; 0 does not wait")
 	f.Releases(&o.releases)
@@ -57,14 +60,11 @@ asking. Exits 1 if git, the settings or apl-operator would create it again.`,
 }
 
 func (o *removeOptions) run(ctx context.Context, args []string) error {
-	asks := !o.Yes && !o.Dry()
 	switch {
 	case o.timeout < 0:
 		return errors.New("--timeout must not be negative")
 	case o.options.RootApp == "":
 		return cli.ErrNoRootApp
-	case asks && !o.HumanReadable():
-		return fmt.Errorf("-o %s cannot ask before deleting; confirm with --yes", o.Format)
 	}
 	in, err := o.readRepo()
 	if err != nil {
@@ -91,8 +91,11 @@ func (o *removeOptions) run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	if asks = asks && plan.Writes(); asks {
-		if err := o.confirm(ctx, plan, client.Host()); err != nil {
+	d := o.Decide(plan.Losses())
+	hasConsent := o.Yes && d.Answer == decision.GoOn
+	asks := plan.Writes() && !o.Dry() && !hasConsent
+	if asks {
+		if err := o.confirm(ctx, plan, d, client.Host()); err != nil {
 			return fmt.Errorf("%w; nothing was removed", err)
 		}
 	}
@@ -132,11 +135,21 @@ func (o *removeOptions) readRepo() (in remove.Input, err error) {
 }
 
 // confirm shows the plan and prompts for confirmation. If data would be deleted, the user must type the app's name.
-func (o *removeOptions) confirm(ctx context.Context, plan *remove.Plan, host string) error {
+func (o *removeOptions) confirm(ctx context.Context, plan *remove.Plan, d decision.Decision, host string) error {
+	consent := o.Consent(d)
+	if !o.Yes {
+		consent = phrase.Join(" ", "--yes", consent)
+	}
+	if !o.HumanReadable() {
+		return cli.RefusalError{Cause: fmt.Errorf("-o %s cannot ask before deleting; confirm with %s", o.Format, consent)}
+	}
 	if err := o.Print(o.View().Remove(plan), false); err != nil {
 		return err
 	}
-	if len(plan.Data) > 0 && plan.Action == remove.Remove {
+	switch {
+	case !o.Streams.Interactive():
+		return cli.RefusalError{Cause: errors.New("standard input is not a terminal; confirm with " + consent)}
+	case d.Answer != decision.GoOn:
 		return o.Streams.Confirm(ctx, fmt.Sprintf("Type %s to delete it and its data from %s:", plan.App, host), plan.App)
 	}
 	question := fmt.Sprintf("Delete the Application of %s from %s? [y/N]", plan.App, host)

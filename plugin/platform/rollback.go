@@ -57,7 +57,8 @@ cannot sync its inline values.`,
 	})
 	f.StringSliceVarP(&o.filenames, "filename", "f", nil, "backup of migrate, or Applications saved with kubectl get; or -")
 	f.BoolVar(&o.Push, "push", false, "push first, wait for the root app, then change the cluster")
-	f.AddYes("do not ask before a push, or a loss of data")
+	f.AddYes("do not ask before a push")
+	f.AcceptDataLoss()
 	f.Duration("timeout", cli.WaitTime, "with --push, how long to wait for the root app")
 	f.StringSliceVar(&o.options.Downgrade, "allow-downgrade", nil, "apps that may go back to an older chart")
 	f.Complete("allow-downgrade", cli.CompleteApps(o.candidates).List)
@@ -117,7 +118,8 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 	}
 	idle := plan.Pending()+len(plan.Files) == 0
 	writes := !o.Dry() && !idle && !plan.Refused()
-	asks := writes && o.Push && !o.Yes // That question covers all that the rollback brings.
+	losesData := o.Decide(result.Brought()).Losses() != nil
+	asks := writes && o.Push && !o.Yes && !losesData // That question covers all that the rollback brings, but for a loss of data.
 	if asks {
 		if err := o.confirm(ctx, result); err != nil {
 			return fmt.Errorf("%w; nothing was written", err)
@@ -178,7 +180,7 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 // confirm shows the plan, including the values that will no longer apply, and prompts for confirmation.
 func (o *rollbackOptions) confirm(ctx context.Context, plan rollbackeffect.Result) error {
 	if !o.HumanReadable() {
-		return fmt.Errorf("-o %s cannot ask; confirm with --yes", o.Format)
+		return cli.RefusalError{Cause: fmt.Errorf("-o %s cannot ask; confirm with --yes", o.Format)}
 	}
 	if err := cmp.Or(plan.Check(ctx), o.Print(o.View().RollbackWithEffect(plan), false)); err != nil {
 		return err

@@ -166,6 +166,16 @@ func identity(f finding.Finding, text string) string {
 	return fmt.Sprintln(f.Rule, f.App, position.ReplaceAllString(f.Path+" "+message, ""), strings.Fields(valueAt(f, text)))
 }
 
+// SaysSame reports whether two findings have the same rule, key and words, wherever their lines are. Their values can differ.
+func SaysSame(a, b finding.Finding) bool {
+	return a.Rule == b.Rule && a.Path == b.Path && a.Message == b.Message
+}
+
+// IsSame reports whether a finding of the work tree is the given one of the base, wherever its line has moved.
+func (c *Change) IsSame(inBase, f finding.Finding) bool {
+	return identity(inBase, c.base.text(inBase.File)) == identity(f, c.work.text(f.File))
+}
+
 // valueAt returns the text that a finding points to. For a rule such as artifact-secret, that is the whole line and the block below it.
 func valueAt(f finding.Finding, text string) string {
 	line, below := yamltext.At(text, f.Line)

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
@@ -56,15 +55,20 @@ func (r Result) Findings(problems []Problem, detector *secret.Detector) []findin
 	return out
 }
 
-// Risks returns a warning for each object whose data the sync of a change deletes, and the warnings that a change will not reach the
-// pods. Secrets are masked. The other risks of one app are among the Problems.
+// Risks returns a warning for each risk of a change that is no notice, and the warnings that the change will not reach the
+// pods. Secrets are masked. The refusals are among the Problems, which have their causes.
 func (r Result) Risks(detector *secret.Detector) (found []finding.Finding) {
 	m := sync.OnceValue(func() *mask.Masker { return r.masker(detector) })
 	for _, o := range r.Objects {
 		for _, risk := range o.Risks {
-			if risk.Kind == syncrisk.DataLoss {
-				found = append(found, risk.Finding(o.ID.Kind+" "+maskedName(m(), o.ID.Name)))
+			if risk.Kind.IsNotice() || risk.Kind.IsRefusal() {
+				continue
 			}
+			id := o.ID
+			id.Name = maskedName(m(), id.Name)
+			risk.Detail = m().Hide(risk.Detail)
+			risk.Reason = m().Hide(risk.Reason)
+			found = append(found, risk.Finding(id))
 		}
 	}
 	for _, note := range r.Notes {

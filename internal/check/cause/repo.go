@@ -41,6 +41,8 @@ type Repo struct {
 	Charts Charts
 	// Cluster is what is known of the cluster that the apps are rendered for.
 	Cluster facts.Cluster
+	// Upcoming returns the managed files that the platform's update is about to write, by their paths. It may be nil.
+	Upcoming func() map[string][]byte
 
 	once, manifestsOnce sync.Once
 	projects            map[string]argoproject.Project

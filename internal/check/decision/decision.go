@@ -4,7 +4,9 @@ package decision
 
 import (
 	"cmp"
+	"path"
 	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/rules"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -12,6 +14,12 @@ import (
 
 // RuleUnchecked is the rule for an app whose objects could not be checked.
 const RuleUnchecked = "objects-unchecked"
+
+// RunWithFetch is the next step of RuleUnchecked for a missing chart. A command replaces it if another flag has kept the chart away.
+const RunWithFetch finding.Advice = "run the same command with --fetch"
+
+// LossFlag is the name of the only flag that accepts a loss of data.
+const LossFlag = "accept-data-loss"
 
 // Answer is what becomes of a write. A greater answer is the stricter one.
 type Answer int
@@ -31,8 +39,10 @@ type Writer struct {
 	Follows bool
 	// HasOverrides matters only with Follows. It is true if the app has overrides, before or after the change.
 	HasOverrides bool
-	// HasAgreed is true if a flag has answered in advance, such as --yes.
+	// HasAgreed is true if a flag has answered in advance, such as --yes. Such a flag stays in a script, so it accepts no loss of data.
 	HasAgreed bool
+	// AcceptedLosses holds the values of --accept-data-loss.
+	AcceptedLosses []string
 }
 
 // Decision is the answer for a write.
@@ -40,6 +50,34 @@ type Decision struct {
 	Answer Answer
 	// Causes holds the findings that stop the write, worst first.
 	Causes []finding.Finding
+}
+
+// Losses returns the objects whose loss of data stops the write.
+func (d Decision) Losses() (objects []string) {
+	for _, f := range d.Causes {
+		if f.Lost != "" && !slices.Contains(objects, f.Lost) {
+			objects = append(objects, f.Lost)
+		}
+	}
+	return objects
+}
+
+// Consent returns the flags that answer the decision's question in advance. The argument is the flag that accepts all but a loss
+// of data, such as --yes.
+func (d Decision) Consent(agreement string) string {
+	var flags []string
+	if slices.ContainsFunc(d.Causes, func(f finding.Finding) bool { return f.Lost == "" }) {
+		flags = append(flags, agreement)
+	}
+	if losses := d.Losses(); losses != nil {
+		flags = append(flags, "--"+LossFlag+"="+finding.ShellQuote(strings.Join(losses, ",")))
+	}
+	return strings.Join(flags, " ")
+}
+
+// LostObject returns the name by which a consent names an object, such as shop/persistentvolumeclaim/uploads. The namespace can be "".
+func LostObject(namespace, kind, name string) string {
+	return path.Join(namespace, strings.ToLower(kind), name)
 }
 
 // Decide returns what becomes of a write. The findings must be those that the change brings, because what was wrong before
@@ -67,6 +105,10 @@ func (w Writer) answer(f finding.Finding) Answer {
 		return Refuse
 	case class == rules.Notice:
 		return GoOn
+	case f.Lost != "" && slices.Contains(w.AcceptedLosses, f.Lost):
+		return GoOn
+	case f.Lost != "":
+		return Ask
 	case class == rules.Unchecked && !w.Follows: // A person can bring the chart, and try again.
 		return Refuse
 	case w.Follows && !w.HasOverrides && class != rules.Harm: // apl-operator would have applied the same update.

@@ -15,6 +15,10 @@ func warning(rule string) finding.Finding {
 	return finding.Finding{Rule: rule, Severity: finding.Warning}
 }
 
+func loss(object string) finding.Finding {
+	return finding.Finding{Rule: "data-loss", Severity: finding.Warning, Lost: object}
+}
+
 func failure(rule string) finding.Finding {
 	return finding.Finding{Rule: rule, Severity: finding.Error}
 }
@@ -27,21 +31,24 @@ func TestDecide(t *testing.T) {
 		{Follows: true},
 		{Follows: true, HasOverrides: true},
 		{Follows: true, HasOverrides: true, HasAgreed: true},
+		{AcceptedLosses: []string{"shop/persistentvolumeclaim/data"}},
 	}
 	type answers = [len(writers)]decision.Answer
 	for name, c := range map[string]struct {
 		finding finding.Finding
 		want    answers
 	}{
-		"harm":                  {warning("data-loss"), answers{ask, goOn, ask, ask, goOn}},
-		"futile":                {warning("image-digest-stale"), answers{ask, goOn, goOn, ask, goOn}},
-		"leak":                  {failure("values-secret"), answers{refuse, refuse, refuse, refuse, refuse}},
-		"unchecked":             {warning("objects-unchecked"), answers{refuse, refuse, goOn, ask, goOn}},
+		"harm":                  {warning("breaking-crd"), answers{ask, goOn, ask, ask, goOn, ask}},
+		"a loss that is named":  {loss("shop/persistentvolumeclaim/data"), answers{ask, ask, ask, ask, ask, goOn}},
+		"another loss":          {loss("blog/persistentvolumeclaim/data"), answers{ask, ask, ask, ask, ask, ask}},
+		"futile":                {warning("image-digest-stale"), answers{ask, goOn, goOn, ask, goOn, ask}},
+		"leak":                  {failure("values-secret"), answers{refuse, refuse, refuse, refuse, refuse, refuse}},
+		"unchecked":             {warning("objects-unchecked"), answers{refuse, refuse, goOn, ask, goOn, refuse}},
 		"notice":                {warning("branch-not-followed"), answers{}},
 		"a well-known default":  {warning("values-secret"), answers{}},
 		"a note of a rule":      {finding.Finding{Rule: "object-refused", Severity: finding.Info}, answers{}},
-		"what cannot be meant":  {failure("values-schema"), answers{refuse, refuse, refuse, refuse, refuse}},
-		"an error, but lowered": {warning("values-schema"), answers{ask, goOn, goOn, ask, goOn}},
+		"what cannot be meant":  {failure("values-schema"), answers{refuse, refuse, refuse, refuse, refuse, refuse}},
+		"an error, but lowered": {warning("values-schema"), answers{ask, goOn, goOn, ask, goOn, ask}},
 	} {
 		var got answers
 		for i, w := range writers {
@@ -65,6 +72,18 @@ func TestEachRiskHasAClass(t *testing.T) {
 	for _, kind := range syncrisk.RiskKinds() {
 		if rule, _ := rules.Lookup(string(kind)); rule.Class == "" {
 			t.Errorf("the table of rules lacks the risk %s", kind)
+		}
+	}
+}
+
+func TestConsent(t *testing.T) {
+	for want, found := range map[string][]finding.Finding{
+		"--yes":                          {warning("breaking-crd")},
+		"--accept-data-loss=a/b/c,a/b/d": {loss("a/b/c"), loss("a/b/d"), loss("a/b/c"), warning("restart")},
+		"--yes --accept-data-loss=a/b/c": {loss("a/b/c"), warning("unknown-key")},
+	} {
+		if got := decision.Decide(decision.Writer{}, found...).Consent("--yes"); got != want {
+			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 }

@@ -33,7 +33,7 @@ const (
 func DoubtsArrival(rule string) bool {
 	return slices.Contains([]string{
 		RuleAutoscaled, RuleStaleDigest, RuleNoRestart, RuleNoSync, RuleRolloutHeld,
-		RuleImageUpdater, RuleNullDropped, RuleNullByHelm, RuleUnapplied, RuleOtherBranch,
+		RuleImageUpdater, RuleNullDropped, RuleNullByHelm, RuleUnapplied, RuleOtherBranch, RuleUnsigned,
 	}, rule)
 }
 

@@ -29,6 +29,8 @@ type Assessment struct {
 	Edits []Edit
 	// Objects describes those that change in the cluster, and the unchanged ones that the sync creates again.
 	Objects []Object
+	// Losses holds what the app no longer provides once it has synced.
+	Losses []Loss
 	// Hooks lists the unchanged hooks that run again.
 	Hooks []manifest.ID
 	// Risks holds the risks of the Application itself, and Notes what is no risk. Only the preview adds such risks.
@@ -168,6 +170,7 @@ func (j Judge) start(c Change) *syncing {
 func (j Judge) Objects(ctx context.Context, c Change) Assessment {
 	s := j.start(c)
 	out := Assessment{Edits: s.judgeEdits(ctx)}
+	out.Losses = s.losses(out.Edits)
 	for _, e := range out.Edits {
 		switch {
 		case e.ID.Kind == "" || e.Change == "":
@@ -189,6 +192,9 @@ func (j Judge) Objects(ctx context.Context, c Change) Assessment {
 		out.AwaitLosses("once the " + out.Edits[i].ID.Kind + " can be compared")
 	}
 	out.Objects = append(out.Objects, s.resent(ctx, out)...)
+	if s.Everything && len(s.Before.Texts) > 0 {
+		s.addRisksWithinApp(&out)
+	}
 	out.Notes = slices.Concat(s.syncNotes(out), s.arrivalNotes(out.Edits))
 	return out
 }

@@ -58,8 +58,8 @@ type Change struct {
 	Before, After State
 	// Differences holds the result of manifest.Compare. The fields and the risks of changed objects follow from it.
 	Differences []manifest.Difference
-	// Everything asks for an edit for each document of the later side, also for an unchanged one. CRDs are then never parsed.
-	// Such a change needs no Differences: each changed object is compared by itself.
+	// Everything asks for an edit for each document of the later side, also for an unchanged one. It is for an app that
+	// is judged by itself, and needs no Differences: each changed object is compared by itself.
 	Everything bool
 	// Skips reports whether the caller needs no answer about an edit, which then has none. It may be nil.
 	Skips func(Edit) bool
@@ -70,6 +70,8 @@ type Change struct {
 	Files []string
 	// IsAssumed is true if git does not show the Application, and IsSyncedBySet if its ApplicationSet starts its syncs.
 	IsAssumed, IsSyncedBySet bool
+	// HoldsLaterSteps is true if the set's RollingSync has a step after that of the app.
+	HoldsLaterSteps bool
 	// SetHold says why the app's ApplicationSet lets only a person sync it, or is "".
 	SetHold string
 	// SkippingSecret names the Secret of the app's cluster if that has the annotation argocd.SkipReconcile.

@@ -49,7 +49,6 @@ func (s *syncing) judgeEdits(ctx context.Context) []Edit {
 			}
 			s.addPlacement(ctx, &edits[i])
 			s.addPodSecurity(&edits[i])
-			s.addLeftNodes(&edits[i])
 			addKeptClaims(&edits[i])
 			s.addExcluded(&edits[i])
 		}

@@ -23,6 +23,8 @@ type Repo interface {
 	Level(namespace string) podsecurity.Level
 	// Mentions reports whether a file has a word, apart from the value files of an app.
 	Mentions(word string, apartFrom *argocd.Application) bool
+	// Objects returns the objects that are written out in the files with a word, apart from the value files of an app.
+	Objects(word string, apartFrom *argocd.Application) []manifest.Object
 }
 
 // addPlacement adds what the app's project and the cluster's namespaces have against an object.

@@ -41,7 +41,12 @@ type Pruning struct {
 // NewPruning returns the pruning of a change, by a version of Argo CD.
 func NewPruning(c Change, version argoversion.Version) *Pruning {
 	isEmpty := sync.OnceValue(func() bool { return hasOnlyHooks(c.After.Texts) })
-	return &Pruning{change: c, before: c.Before.policy(), after: c.After.policy(), version: version, isEmpty: isEmpty}
+	p := &Pruning{change: c, before: c.Before.policy(), after: c.After.policy(), version: version, isEmpty: isEmpty}
+	if c.IsSyncedBySet && version.Peek().MayHave(argoversion.ManualDefaults) {
+		p.before = p.before.WithManualDefaults()
+		p.after = p.after.WithManualDefaults()
+	}
+	return p
 }
 
 // FateOf returns the fate of an object that only the earlier side has.

@@ -1,6 +1,8 @@
 package syncrisk
 
 import (
+	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	ruletable "github.com/kubectl-apl/kubectl-apl/internal/model/rules"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -44,14 +46,26 @@ func RiskKinds() []RiskKind {
 	return []RiskKind{DataLoss, Refused, Immutable, BrokenReference, PodSecurity, LimitRange, Conflict, BreakingCRD, LeavesNodes, Prune, Restart, Image}
 }
 
-// Finding returns the risk as a warning about a subject, such as "Deployment web". The rule is the name of the risk's kind.
-func (r Risk) Finding(subject string) finding.Finding {
+// Finding returns the risk as a warning about an object. The rule is the name of the risk's kind. Mask the risk and the ID first.
+func (r Risk) Finding(of manifest.ID) finding.Finding {
 	f := finding.Finding{Severity: finding.Warning, Next: r.Next}
 	f.Rule = string(r.Kind)
 	rule, _ := ruletable.Lookup(f.Rule)
-	f.Message = phrase.Join(", ", phrase.Join(": ", rule.Meaning, subject), r.Condition)
+	f.Message = phrase.Join(", ", phrase.Join(": ", rule.Meaning, of.Kind+" "+of.Name, r.Detail, r.Reason), r.Condition)
+	if r.Kind == DataLoss {
+		f.Lost = decision.LostObject(of.Namespace, of.Kind, of.Name)
+	}
 	return f
 }
+
+// IsNotice reports whether a kind of risk stops no write.
+func (k RiskKind) IsNotice() bool {
+	rule, _ := ruletable.Lookup(string(k))
+	return rule.WarningClass() == ruletable.Notice
+}
+
+// IsRefusal reports whether a kind of risk fails the sync, so that the API server's answer about the object has it too.
+func (k RiskKind) IsRefusal() bool { return k == Refused || k == Immutable }
 
 // NextSync is the condition of a change that starts no sync by itself.
 const NextSync = "at the next sync"
@@ -63,7 +77,7 @@ func newRisk(kind RiskKind, detail, condition string) Risk {
 // FailsSync reports whether the risk is a refusal that is certain, now or at the next sync.
 func (r Risk) FailsSync() bool {
 	isCertain := r.Condition == "" || r.Condition == NextSync
-	return (r.Kind == Refused || r.Kind == Immutable) && isCertain
+	return r.Kind.IsRefusal() && isCertain
 }
 
 // isLoss reports whether the risk is a deletion, with or without data.

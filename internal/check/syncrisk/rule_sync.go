@@ -5,10 +5,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -18,6 +20,13 @@ import (
 
 // RuleManualSync notes an app that has no automated sync. That is normal, so no report warns of it.
 const RuleManualSync = "sync-manual"
+
+const (
+	// RuleUnsigned is the rule for an app whose project takes only signed commits.
+	RuleUnsigned = "signature-required"
+	// RuleStepStalls is the rule for an object that stays, and so keeps a step of a RollingSync from ending.
+	RuleStepStalls = "rolling-sync-stalls"
+)
 
 // syncNotes returns what keeps the changed objects of an app from arriving by themselves, in the order of the steps that it takes.
 func (s *syncing) syncNotes(assessed Assessment) (notes []Note) {
@@ -48,7 +57,29 @@ func (s *syncing) syncNotes(assessed Assessment) (notes []Note) {
 	for _, e := range assessed.Edits {
 		notes = append(notes, s.heldRollout(e)...)
 	}
-	return notes
+	return append(notes, s.stalledStep(assessed.Edits)...)
+}
+
+// stalledStep warns of a removed object that is not pruned, if the later steps of a RollingSync wait until the app is in sync.
+func (s *syncing) stalledStep(edits []Edit) []Note {
+	if !s.HoldsLaterSteps || s.MovesCluster {
+		return nil
+	}
+	for _, e := range edits {
+		if e.Change != manifest.Removed || e.Before.Hook || e.Before.Tree == nil || e.ID.Kind == dryrun.DefinitionKind {
+			continue
+		}
+		compareOptions := kubefields.NestedString(e.Before.Tree, "metadata", "annotations", "argocd.argoproj.io/compare-options")
+		if s.fateOf(e.Before).Kept == "" || strings.Contains(compareOptions, "IgnoreExtraneous") {
+			continue
+		}
+		const message = "it stays, so the app stays out of sync, and the later steps of its set's RollingSync never start"
+		next := "let the set's template prune, or after the push run " + SyncCommand(syncName(s.After.App)) + " --prune"
+		note := e.note(RuleStepStalls, finding.Warning, message, finding.Prose(next))
+		note.Tree = e.Before.Tree
+		return []Note{note}
+	}
+	return nil
 }
 
 // whySyncedByHand returns "" if Argo CD syncs the app by itself, or if git does not show that.

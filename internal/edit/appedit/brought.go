@@ -6,13 +6,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
-
-// ruleIgnored is the rule for a changed field whose live value a sync keeps.
-const ruleIgnored = "change-ignored"
 
 // Brought returns the findings and the risks that an accepted edit brings, for package decision. With a push, they include those of
 // the earlier commits that it publishes.
@@ -27,10 +23,7 @@ func (e *Edits) Brought() (found []finding.Finding) {
 		}
 	}
 	if effect, _ := e.OwnEffect(); effect != nil {
-		found = slices.Concat(found, effect.Brought(), ignoredFields(effect))
-		if !e.isTooLarge {
-			found = append(found, effect.Unchecked()...)
-		}
+		found = append(found, effect.Brought()...)
 	}
 	if e.allowsImmutable {
 		found = slices.DeleteFunc(found, func(f finding.Finding) bool { return f.Rule == string(syncrisk.Immutable) })
@@ -59,17 +52,4 @@ func (e *EditResult) changes(key values.Path) bool {
 		return true
 	}
 	return values.Differs(before.Values, after.Values, key)
-}
-
-// ignoredFields returns a warning for each app in which a sync keeps the live value of a changed field.
-func ignoredFields(effect *result.Report) (found []finding.Finding) {
-	keepsLiveValue := func(o result.Object) bool {
-		return slices.ContainsFunc(o.Fields, func(f result.Field) bool { return f.NotSynced })
-	}
-	for _, a := range effect.Apps {
-		if slices.ContainsFunc(a.Objects, keepsLiveValue) {
-			found = append(found, finding.Finding{Rule: ruleIgnored, Severity: finding.Warning, App: a.Name, Message: "a sync keeps the live value of a changed field"})
-		}
-	}
-	return found
 }

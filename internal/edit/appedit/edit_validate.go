@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/baseline"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
@@ -14,11 +15,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// findingKey tells whether the file had a finding before an edit. It lacks the line, which the edit can move.
-type findingKey struct{ rule, path, message string }
-
-func keyOf(f finding.Finding) findingKey { return findingKey{f.Rule, f.Path, f.Message} }
-
 // validate checks the edited values, and stores the new warnings and errors in e.Change.Findings. A new error refuses
 // the edit.
 func (e *EditResult) validate(ctx context.Context, applied *valuesedit.Edit) {
@@ -26,18 +22,15 @@ func (e *EditResult) validate(ctx context.Context, applied *valuesedit.Edit) {
 	isEdited := func(layer Layer) bool { return slices.Contains(pathsOf(e.files.owned), layer.File) }
 	before, oldFindings := checkValues(ctx, e.before, isEdited)
 	e.before = before.withoutPositions() // frees the line numbers, which take much memory
-	isOld := map[findingKey]bool{}
-	for _, f := range oldFindings {
-		isOld[keyOf(f)] = true
-	}
 	after, found := checkValues(ctx, e.After, isEdited)
 	e.After = after
 	found = slices.DeleteFunc(found, func(f finding.Finding) bool {
+		wasThere := slices.ContainsFunc(oldFindings, func(old finding.Finding) bool { return baseline.SaysSame(old, f) })
 		// A values repo accepts a secret by its path, so there it must not move.
-		if mayStay := isOld[keyOf(f)] || after.Argo != nil; mayStay && isKnownSecret(f, e.before, after) {
+		if mayStay := wasThere || after.Argo != nil; mayStay && isKnownSecret(f, e.before, after) {
 			return true
 		}
-		return isOld[keyOf(f)] && !countsAgain(after.Detector, f, applied.Paths)
+		return wasThere && !e.countsAgain(f, applied.Paths)
 	})
 	isParsed := after.Custom() != nil
 	if isParsed {
@@ -71,17 +64,27 @@ func (a App) valuesInFile(file string) map[string]any {
 }
 
 // countsAgain reports whether a finding that the file already had before the edit must be reported again.
-func countsAgain(detector *secret.Detector, f finding.Finding, edited []values.Path) bool {
+func (e *EditResult) countsAgain(f finding.Finding, edited []values.Path) bool {
 	switch {
 	case f.Rule == check.RuleSchemaUnusable: // The new values could not be checked either.
 		return true
-	case f.Rule != check.RuleSecret:
-		return false
+	case f.Rule != check.RuleSecret: // A value that the edit sets is new, also if the old one was wrong in the same way.
+		return e.setsScalar(KeyIn(f))
 	case f.Secret.Rule == secret.RuleUnscanned: // The new values could not be scanned either.
 		return true
 	}
 	// A secret at an edited key is a new secret.
-	return slices.ContainsFunc(keyNames(detector, edited), func(key string) bool { return isAtOrBelow(f.Path, key) })
+	return slices.ContainsFunc(keyNames(e.After.Detector, edited), func(key string) bool { return isAtOrBelow(f.Path, key) })
+}
+
+// setsScalar reports whether the edit gives a key another value that is no map and no list. The edit of one part of a map does not
+// bring a problem that the whole map had before.
+func (e *EditResult) setsScalar(key values.Path) bool {
+	switch values.At(e.After.Supplied(), key).(type) {
+	case nil, map[string]any, []any:
+		return false
+	}
+	return values.Differs(e.before.Supplied(), e.After.Supplied(), key)
 }
 
 // isAtOrBelow reports whether the path of a finding is a key, or leads into it: a.b, a[0] and a#1 are all below a.

@@ -38,8 +38,6 @@ type Edits struct {
 	texts map[string][]byte
 	// allowsImmutable is EditRequest.AllowImmutable.
 	allowsImmutable bool
-	// isTooLarge is true if a file was too large for the preview, so that each app was checked by itself.
-	isTooLarge bool
 }
 
 // UnreadKey is an edited key that an app's chart does not read.

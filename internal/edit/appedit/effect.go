@@ -2,9 +2,9 @@ package appedit
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
@@ -15,9 +15,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
-
-// maxPreviewed is the largest file, in bytes, whose edit is previewed. The preview holds both sides in memory.
-const maxPreviewed = 1 << 20
 
 // previewBase returns the upstream branch if --push would publish earlier commits too, so that the preview covers them.
 // Otherwise it returns "". It fails if the checks have read uncommitted changes, which the push would leave out.
@@ -84,21 +81,36 @@ func (e *Edits) Uncommitted() (files []string) {
 // lists one edited app as not compared, with the reason.
 func (e *Edits) effect(ctx context.Context, repo Repo, request EditRequest, base string) (*result.Report, error) {
 	for _, edited := range e.Apps {
-		layer := edited.files.editable()
-		switch {
-		case edited.before.Chart == nil && !edited.before.hasOnlyFiles():
+		if edited.before.Chart == nil && !edited.before.hasOnlyFiles() {
 			return edited.notCompared(result.CauseUnavailable, "its chart was not loaded; pass --charts DIR, or --fetch"), nil
-		case max(len(layer.before), len(layer.after)) > maxPreviewed:
-			e.isTooLarge = true
-			return edited.notCompared(result.CauseLimit, fmt.Sprintf("%s is larger than %d MiB; use --write --no-commit, and then kubectl apl diff --base HEAD",
-				layer.path, maxPreviewed>>20)), nil
 		}
 	}
 	report, err := e.compare(ctx, repo, request, base)
 	if err != nil {
-		return e.Apps[0].notCompared(result.CauseOther, err.Error()), ctx.Err()
+		report = e.Apps[0].notCompared(result.CauseOther, err.Error())
+		report.Apps[0].NeverRenders = true
+		return report, ctx.Err()
 	}
+	requireSignature(repo, request.Write, report)
 	return report, nil
+}
+
+// requireSignature settles the preview's notes that a project takes only signed commits. They go if git signs the commit of the edit.
+// Otherwise a push would stop the project's apps, so they become warnings.
+func requireSignature(repo Repo, write move.Write, report *result.Report) {
+	isAboutSignature := func(f finding.Finding) bool { return f.Rule == syncrisk.RuleUnsigned }
+	for i, a := range report.Apps {
+		at := slices.IndexFunc(a.Findings, isAboutSignature)
+		if at < 0 {
+			continue
+		}
+		switch clone, err := repo.Deps.Repo(); {
+		case err == nil && clone.SignsCommits():
+			report.Apps[i].Findings = slices.Delete(a.Findings, at, at+1)
+		case write.Push:
+			a.Findings[at].Severity = finding.Warning
+		}
+	}
 }
 
 // notCompared returns the effect of an edit that cannot be previewed.

@@ -38,11 +38,8 @@ type intent struct {
 }
 
 // checkIntent returns findings where an edit probably does not do what its author meant, such as a null that removes
-// nothing. It skips a file that is longer than maxPreviewed bytes.
+// nothing.
 func checkIntent(ctx context.Context, before, after App, applied *valuesedit.Edit) []finding.Finding {
-	if len(applied.Text) > maxPreviewed {
-		return nil
-	}
 	i := &intent{app: after, before: before.Release(), after: after.Release(), written: leavesAt(after, applied.Set)}
 	parsed := &helmengine.Parsed{} // Both sides share the parsed templates.
 	i.before.Engine.Parsed = parsed

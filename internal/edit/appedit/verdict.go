@@ -133,8 +133,8 @@ func (e *Edits) findProblems(ctx context.Context, edited *EditResult, allowImmut
 	} else {
 		found, objects = after.Checks.Edit(ctx, checker, after.Chart, after.split(), edited.before.Custom())
 	}
-	if e.Effect.LosesData() { // The report has that among the risks.
-		found = slices.DeleteFunc(found, func(f finding.Finding) bool { return f.Rule == string(syncrisk.DataLoss) })
+	if entry := e.effectOn(edited); entry != nil && entry.Reason == "" && !edited.isForUpgrade { // The preview has the risks, of all apps.
+		found = slices.DeleteFunc(found, func(f finding.Finding) bool { return slices.Contains(syncrisk.RiskKinds(), syncrisk.RiskKind(f.Rule)) })
 	}
 	edited.Change.Objects = objects.Report()
 	edited.add(after.Locate(withoutNotes(found)))

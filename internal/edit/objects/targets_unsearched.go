@@ -123,7 +123,13 @@ type unsearchedError struct {
 	apps            []unsearchedApp
 }
 
-func (unsearchedError) Unwrap() error { return errNoObject }
+// Unwrap also tells a caller that the object may be in a missing chart.
+func (e unsearchedError) Unwrap() []error {
+	if e.apps[0].cause == lacksChart {
+		return []error{errNoObject, chart.ErrOffline}
+	}
+	return []error{errNoObject}
+}
 
 func (e unsearchedError) Error() string { return e.Advice().String() }
 

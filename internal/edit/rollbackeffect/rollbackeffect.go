@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
@@ -79,7 +80,7 @@ func (r Result) Brought() []finding.Finding {
 	if r.Effect == nil {
 		return nil
 	}
-	return r.Effect.Brought()
+	return slices.DeleteFunc(r.Effect.Brought(), func(f finding.Finding) bool { return f.Rule == decision.RuleUnchecked })
 }
 
 // add puts a report in the place of the result's effect, with the apps that the effect had.

@@ -13,6 +13,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 )
 
+// OwnCommit is the variable by which a hook knows that one of our commands makes the commit.
+const OwnCommit = "KUBECTL_APL_OWN_COMMIT"
+
 // withGit stages the written files and runs git commit on a copy of the index that omits the user's staged changes.
 // Using "git add" and "git commit --only" would have the same effect, but take quadratic time for many paths.
 func (c *commit) withGit(ctx context.Context, w *writer) error {
@@ -27,7 +30,7 @@ func (c *commit) withGit(ctx context.Context, w *writer) error {
 	}
 	w.hooked = len(c.commitHooks()) > 0
 	git = git.WithEnv(c.identity.Author.environ("AUTHOR")...).WithEnv(c.identity.Committer.environ("COMMITTER")...)
-	failed := git.WithInput(c.message).Run(ctx, "commit", "--quiet", "--cleanup=verbatim", "--file=-")
+	failed := git.WithEnv(OwnCommit+"=1").WithInput(c.message).Run(ctx, "commit", "--quiet", "--cleanup=verbatim", "--file=-")
 	now, err := c.Head()
 	if err != nil || now == c.head {
 		return cmp.Or(err, c.rejected(failed), errors.New("git commit succeeded but created no commit"))

@@ -29,6 +29,9 @@ func (r *Repo) Delegates(ctx context.Context, changes []Change) ([]string, error
 	return v.needsGit, nil
 }
 
+// SignsCommits reports whether git's settings make it sign each commit.
+func (r *Repo) SignsCommits() bool { return r.config.Bool("commit.gpgsign") }
+
 // Check returns a *RefusedError if the Land method would refuse the changes. It writes nothing.
 func (r *Repo) Check(ctx context.Context, changes []Change, keep bool) error {
 	if len(changes) == 0 {

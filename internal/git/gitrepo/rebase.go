@@ -139,7 +139,7 @@ func (p *push) recreate(ctx context.Context, base, theirs string, inputs []strin
 		return "", err
 	}
 	args := []string{"commit-tree", tree, "-p", theirs, "-F", "-"}
-	if r.config.Bool("commit.gpgsign") {
+	if r.SignsCommits() {
 		args = append(args, "-S")
 	}
 	return git.WithEnv(people...).WithInput(message).Line(ctx, args...)

@@ -84,7 +84,7 @@ func mishandledLists(request dryrun.Request, gvk schema.GroupVersionKind) (probl
 			})
 		}
 	}
-	return unique(problems)
+	return unique(append(problems, confusedItems(request.Before, request.Object, listFieldsOf(gvk.ToAPIVersionAndKind()), nil)...))
 }
 
 // listsWithDuplicates returns the lists of an object that have an entry twice.

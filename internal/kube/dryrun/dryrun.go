@@ -8,11 +8,14 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/apitypes"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 )
 
 // Server returns what an API server would answer. It is safe for concurrent use, and does not modify the request.
 type Server interface {
 	DryRun(ctx context.Context, request Request) Result
+	// LimitViolations returns the sorted reasons for which some LimitRanges refuse the pods of an object.
+	LimitViolations(ranges []manifest.Object, o manifest.Object) []string
 }
 
 // Request is one object that a sync applies.

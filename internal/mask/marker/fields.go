@@ -80,16 +80,15 @@ func (f Fields) HasKey(id manifest.ID, key string) bool {
 // value (a marker), and looks at which fields change. One render is enough if the chart accepts all markers. Fields
 // skips secrets that are map keys, and secrets for which the chart accepts no marker.
 func (r Release) Fields(ctx context.Context, secrets []Value) Fields {
-	s := &search{Release: r}
-	found := Fields{}
-	s.follow(ctx, slices.DeleteFunc(slices.Clone(secrets), func(v Value) bool { return v.IsKey }), found)
-	return found
+	m := Masker{Fields: Fields{}, lines: secretLines{}}
+	m.Follow(ctx, r, secrets)
+	return m.Fields
 }
 
 // follow adds to found the fields that a group of values is written to. If the chart fails to render with the group's
 // markers, follow tries each half of the group. For a single value, it tries one marker after another until a render
 // succeeds.
-func (s *search) follow(ctx context.Context, group []Value, found Fields) {
+func (s *search) follow(ctx context.Context, group []Value, found Masker) {
 	switch {
 	case len(group) == 1:
 		for _, pair := range group[0].markers() {
@@ -109,7 +108,7 @@ func (s *search) follow(ctx context.Context, group []Value, found Fields) {
 
 // addFields renders the chart with the markers, and adds to found each field that differs from the original render. If an
 // object disappears, the whole object is added.
-func (s *search) addFields(ctx context.Context, found Fields, markers ...marked) error {
+func (s *search) addFields(ctx context.Context, found Masker, markers ...marked) error {
 	documents, err := s.renderWith(ctx, markers)
 	if err != nil {
 		return err
@@ -130,13 +129,14 @@ func (s *search) addFields(ctx context.Context, found Fields, markers ...marked)
 			i = position // a marker has renamed it
 		}
 		if i < 0 {
-			found[original.ID] = append(found[original.ID], nil) // The empty path stands for the whole object.
+			found.Fields[original.ID] = append(found.Fields[original.ID], nil) // The empty path stands for the whole object.
 			continue
 		}
 		for _, path := range values.Differences(original.Tree, changed[i].Tree, math.MaxInt) {
 			before, _ := values.Lookup(original.Tree, path)
 			after, _ := values.Lookup(changed[i].Tree, path)
-			found[original.ID] = append(found[original.ID], changedItems(path, before, after)...)
+			found.Fields[original.ID] = append(found.Fields[original.ID], changedItems(path, before, after)...)
+			found.lines.add(before, after, markers)
 		}
 	}
 	return nil

@@ -68,6 +68,8 @@ const (
 	DeniesNamesLikeServers
 	// ServerSideIgnoresForce means that Force=true does not fail a server-side apply (argo-cd issue 29624).
 	ServerSideIgnoresForce
+	// ManualDefaults means that a sync which is not automated obeys syncPolicy.manualDefaults. It was read in the source of 3.7.0-rc1.
+	ManualDefaults
 )
 
 // since returns the first version with a feature. The first patches of older minor versions that have got it too follow.
@@ -89,6 +91,8 @@ func (f Feature) since() []string {
 		return []string{"3.6"}
 	case RefusesExternalSchemas:
 		return []string{"3.6.5"}
+	case ManualDefaults:
+		return []string{"3.7"}
 	}
 	return []string{"3.4"}
 }

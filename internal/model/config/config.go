@@ -30,8 +30,8 @@ type Config struct {
 	PreviewIgnore []string
 	// PreviewHide holds the changes that a preview only counts, in file order.
 	PreviewHide []HiddenChange
-	// PreviewDataLoss holds the apps whose loss of data is meant. An entry counts only for the change that adds it.
-	PreviewDataLoss []AcceptedLoss
+	// PreviewAccepted holds the entries of preview.dataLoss and preview.accept. An entry counts only for the change that adds it.
+	PreviewAccepted []Acceptance
 	// Recording is the folder of a recording, as a slash-separated path below that of the file. It may be empty.
 	Recording string
 }
@@ -40,8 +40,20 @@ type Config struct {
 // stands for any characters. An empty Kind or Name matches all objects, and an empty Field means the whole object.
 type HiddenChange struct{ Kind, Name, Field string }
 
-// AcceptedLoss names an app as a preview does, and says why it may lose data.
-type AcceptedLoss struct{ App, Reason string }
+// Acceptance names an app as a preview does, and says why a change may bring the warnings of a rule to it.
+type Acceptance struct{ App, Rule, Reason string }
+
+const (
+	// AllApps is the app of an entry of preview.accept that is for every app.
+	AllApps = "*"
+	// RuleDataLoss is the rule of the entries of preview.dataLoss.
+	RuleDataLoss = "data-loss"
+)
+
+// Covers reports whether the entry is for an app. Each loss of data needs an entry of its own.
+func (a Acceptance) Covers(app string) bool {
+	return a.App == app || (a.App == AllApps && a.Rule != RuleDataLoss)
+}
 
 // Input is the default for a flag. Line and Column locate its value and start at 1.
 type Input struct {

@@ -19,8 +19,9 @@ import (
 // The keys of the file and of its entries, in the order in which messages list them.
 const (
 	keysOfFile      = "exclude, secrets, rules, inputs, argocd, helm, preview, recording"
-	keysOfPreview   = "ignore, hide, dataLoss"
+	keysOfPreview   = "ignore, hide, dataLoss, accept"
 	keysOfLoss      = "app, reason"
+	keysOfAccepted  = "app, rule, reason"
 	keysOfHidden    = "kind, name, field"
 	keysOfInputs    = "releases, managed, charts, helmfile, repoURL, revision, apps, tenants, defaults"
 	keysOfExclude   = "app, reason"
@@ -122,6 +123,9 @@ func (r *reader) preview(n *yaml.Node) {
 	for _, item := range r.list(fields["dataLoss"], "dataLoss") {
 		r.acceptedLoss(item)
 	}
+	for _, item := range r.list(fields["accept"], "accept") {
+		r.acceptance(item)
+	}
 }
 
 func (r *reader) acceptedLoss(n *yaml.Node) {
@@ -129,9 +133,22 @@ func (r *reader) acceptedLoss(n *yaml.Node) {
 	if fields == nil {
 		return
 	}
-	r.config.PreviewDataLoss = append(r.config.PreviewDataLoss, AcceptedLoss{
+	r.config.PreviewAccepted = append(r.config.PreviewAccepted, Acceptance{
+		Rule:   RuleDataLoss,
 		App:    r.text(n, fields, "app", "name the app as the preview does"),
 		Reason: r.text(n, fields, "reason", "say why the data may go"),
+	})
+}
+
+func (r *reader) acceptance(n *yaml.Node) {
+	fields := r.mapping(n, "an entry of accept", keysOfAccepted)
+	if fields == nil {
+		return
+	}
+	r.config.PreviewAccepted = append(r.config.PreviewAccepted, Acceptance{
+		App:    r.text(n, fields, "app", "name the app as the preview does"),
+		Rule:   r.text(n, fields, "rule", "name the rule as the preview does"),
+		Reason: r.text(n, fields, "reason", "say why the change is meant"),
 	})
 }
 

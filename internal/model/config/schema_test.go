@@ -74,6 +74,7 @@ func TestSchemaDescribesEveryKey(t *testing.T) {
 		&root: keysOfFile, root.Properties["inputs"]: keysOfInputs, root.Properties["exclude"].Items: keysOfExclude,
 		root.Properties["secrets"].Items: keysOfException, root.Properties["rules"].Items: keysOfRule, preview: keysOfPreview,
 		preview.Properties["hide"].Items: keysOfHidden, preview.Properties["dataLoss"].Items: keysOfLoss,
+		preview.Properties["accept"].Items: keysOfAccepted,
 	} {
 		if diff := cmp.Diff(slices.Sorted(strings.SplitSeq(keys, ", ")), slices.Sorted(maps.Keys(n.Properties))); diff != "" {
 			t.Errorf("-parser, +schema:\n%s", diff)

@@ -44,12 +44,20 @@ func (r Rule) OnWrite() string {
 		sentences = append(sentences, "An error ("+string(r.ErrorClass())+") "+onError(r.ErrorClass()))
 	}
 	if strings.Contains(r.Severity, "warning") {
-		sentences = append(sentences, "A warning ("+string(r.WarningClass())+") "+onWarning(r.WarningClass()))
+		sentences = append(sentences, "A warning ("+string(r.WarningClass())+") "+onWarning(r.WarningClass(), r.consent()))
 	}
 	if strings.Contains(r.Severity, "info") {
 		sentences = append(sentences, "A note (notice) stops no write.")
 	}
 	return strings.Join(sentences, " ")
+}
+
+// consent returns the flag that accepts the rule's warnings.
+func (r Rule) consent() string {
+	if r.ID == "data-loss" || r.ID == "remove-data" {
+		return "--accept-data-loss"
+	}
+	return "--yes"
 }
 
 func onError(class Class) string {
@@ -59,8 +67,8 @@ func onError(class Class) string {
 	return "refuses the write, also with `--yes`."
 }
 
-func onWarning(class Class) string {
-	const asks = "makes a command ask before it writes, if the change brings it. Without a terminal, the answer is No, unless you pass `--yes`. "
+func onWarning(class Class, consent string) string {
+	asks := "makes a command ask before it writes, if the change brings it. Without a terminal, the answer is No, unless you pass `" + consent + "`. "
 	const unattended = "`reconcile`, `collect` and the controller hold the app"
 	switch class {
 	case Leak:

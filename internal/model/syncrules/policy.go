@@ -43,6 +43,18 @@ func PolicyOf(app *argocd.Application) Policy {
 	}
 }
 
+// WithManualDefaults returns the policy for the syncs that a RollingSync starts. They obey syncPolicy.manualDefaults, which prunes
+// unless it says otherwise.
+func (p Policy) WithManualDefaults() Policy {
+	if p.app == nil {
+		return p
+	}
+	if defaults, isSet := kubefields.Nested[any](p.app.Object(), "spec", "syncPolicy", "manualDefaults").(object); isSet {
+		p.Prunes = defaults["prune"] != false
+	}
+	return p
+}
+
 // HasDeletionOption reports whether an option such as NeverPrune applies to an object, which may be nil. The object's
 // own option of that name wins over the Application's.
 func (p Policy) HasDeletionOption(tree object, option string, version argoversion.Version) bool {

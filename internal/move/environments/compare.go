@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/proof"
@@ -16,23 +17,42 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// compare fills in how an upgrade changes one environment, and returns what speaks against it.
-func (f *Fleet) compare(ctx context.Context, r Renderer, e *Environment, to string, out *Compared) (found []finding.Finding) {
-	add := func(rule string, severity finding.Severity, message string, next finding.Advice) {
-		found = append(found, finding.Finding{Rule: rule, Severity: severity, App: e.ID(), Message: message, Next: next})
-	}
+// compareUpgrade is compare for a new revision of the default chart.
+func (f *Fleet) compareUpgrade(ctx context.Context, r Renderer, e *Environment, to string, out *Compared) []finding.Finding {
 	next := e.Chart
 	if e.Overrides()[Revision] != "" { // the pin is about to go: the request file no longer has it
 		next = e.request.Chart
 	}
+	var pending Reference
+	if e.Pending != nil && e.Pending.Overrides()[Revision] == "" { // the pending chart is upgraded too
+		pending = e.Pending.Chart.with(Revision, to)
+	}
+	found := f.compare(ctx, r, e, next.with(Revision, to), pending, out)
+	for i := range found {
+		if found[i].Next == correctIt {
+			found[i].Next = correctIt + ", or pin the environment with chart set"
+		}
+	}
+	return found
+}
+
+// correctIt is the advice for a chart that does not work with an environment's values.
+const correctIt = "correct the values or the chart"
+
+// compare fills in how another chart changes one environment, and returns what speaks against it. nextPending is nil unless the
+// environment's pending chart changes too.
+func (f *Fleet) compare(ctx context.Context, r Renderer, e *Environment, next, nextPending Reference, out *Compared) (found []finding.Finding) {
+	add := func(rule string, severity finding.Severity, message string, next finding.Advice) {
+		found = append(found, finding.Finding{Rule: rule, Severity: severity, App: e.ID(), Message: message, Next: next})
+	}
 	warn := func(w finding.Finding) { add(w.Rule, w.Severity, w.Message, w.Next) }
-	result, err := f.prove(ctx, r, e, next.with(Revision, to), warn)
+	result, err := f.prove(ctx, r, e, next, warn)
 	var judged, pending judgement
 	if err == nil {
 		judged, err = result.judge(ctx, r)
 	}
-	if err == nil && e.Pending != nil && e.Pending.Overrides()[Revision] == "" { // the pending chart is upgraded too
-		pending, err = f.judgePending(ctx, r, e, to, warn)
+	if err == nil && nextPending != nil {
+		pending, err = f.judgePending(ctx, r, e, nextPending, warn)
 	}
 	out.Differences = result.Differences
 	out.Random = result.Random
@@ -40,7 +60,7 @@ func (f *Fleet) compare(ctx context.Context, r Renderer, e *Environment, to stri
 	switch {
 	case err != nil:
 		out.Result = "unproven"
-		add(ruleUnproven, finding.Error, err.Error(), "correct the values or the chart, or pin the environment with chart set")
+		add(ruleUnproven, finding.Error, err.Error(), correctIt)
 	case result.Count > 0:
 		out.Result = "differs"
 	case result.Ignored > 0:
@@ -61,7 +81,10 @@ func (f *Fleet) compare(ctx context.Context, r Renderer, e *Environment, to stri
 		add(ruleBreaking, finding.Warning, "the sync will fail on an immutable field: "+text, "plan to recreate the resource; "+dryrun.MindData)
 	}
 	for _, risk := range judged.Risks(r.Detector) {
-		warn(risk)
+		if risk.Rule != string(syncrisk.BreakingCRD) { // The comparison has made an error of it.
+			risk.App = e.ID()
+			found = append(found, risk)
+		}
 	}
 	for _, refusal := range slices.Concat(judged.refusedObjects(r, e), pending.refusedObjects(r, e)) {
 		if !slices.Contains(found, refusal) {
@@ -128,8 +151,8 @@ func (p proven) judge(ctx context.Context, r Renderer) (judgement, error) {
 
 // judgePending compares the pending chart with itself at the old revision, if that has it. Otherwise the upgrade would
 // be blamed for the problems of the request.
-func (f *Fleet) judgePending(ctx context.Context, r Renderer, e *Environment, to string, warn func(finding.Finding)) (judgement, error) {
-	p, err := f.prove(ctx, r, e, e.Pending.Chart.with(Revision, to), warn)
+func (f *Fleet) judgePending(ctx context.Context, r Renderer, e *Environment, next Reference, warn func(finding.Finding)) (judgement, error) {
+	p, err := f.prove(ctx, r, e, next, warn)
 	if err != nil {
 		return judgement{}, err
 	}

@@ -49,7 +49,7 @@ func (j judgement) refusedObjects(r Renderer, e *Environment) []finding.Finding 
 	for i := range found {
 		found[i].Rule = ruleBreaking
 		found[i].Severity = finding.Error
-		found[i].Next = "correct the values or the chart, or pin the environment with chart set"
+		found[i].Next = correctIt
 	}
 	return found
 }

@@ -84,7 +84,7 @@ func (f *Fleet) planUpgrade(ctx context.Context, r Renderer, u Upgrade) (*Plan, 
 			if e.Overrides()[Revision] != "" && (e.request == nil || e.request.own[Revision] != "") {
 				return nil
 			}
-			return f.compare(ctx, r, e, u.To, &p.Compared[i])
+			return f.compareUpgrade(ctx, r, e, u.To, &p.Compared[i])
 		})
 		p.Findings = append(p.Findings, found...)
 		return err

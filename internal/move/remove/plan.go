@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/artifact"
@@ -157,6 +158,18 @@ func (p *Plan) countResources() {
 	slices.SortFunc(p.Data, func(a, b Resource) int {
 		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 	})
+}
+
+// Losses returns a warning for each resource whose data the removal deletes, for package decision.
+func (p *Plan) Losses() (found []finding.Finding) {
+	if p.Action != Remove {
+		return nil
+	}
+	for _, r := range p.Data {
+		kind, _, _ := strings.Cut(r.Kind, ".")
+		found = append(found, finding.Finding{Rule: RuleData, Severity: finding.Warning, Lost: decision.LostObject(r.Namespace, kind, r.Name)})
+	}
+	return found
 }
 
 func kindName(ref argocd.ObjectRef) string { return strings.TrimSuffix(ref.Kind+"."+ref.Group, ".") }

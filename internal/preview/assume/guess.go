@@ -60,6 +60,8 @@ type guess struct {
 	// failed is why the guess is of no use, once isTried is set.
 	failed  error
 	isTried bool
+	// failsInWorkTree is true if Argo CD could not render the guess after the change.
+	failsInWorkTree bool
 	// pair is set once the guess is on a map, and pairs once it is loaded there. pairs also has all that the guess owns.
 	pair  *graph.Pair
 	pairs []*graph.Pair
@@ -207,6 +209,7 @@ func (g *guess) failure(ctx context.Context) error {
 	valid, before := failure(ctx, g.before, nil, parsed)
 	_, after := failure(ctx, g.after, valid, parsed)
 	worse := graph.Worse(before, after)
+	g.failsInWorkTree = after != nil && !graph.IsSkipped(after) && !g.isComponent()
 	switch {
 	case g.isComponent() && (worse != nil || g.isNeverIncluded()):
 		return errors.New("it is a component, and no kustomization that builds here includes it")

@@ -24,7 +24,7 @@ func (m *Map) Affected() (pairs []*graph.Pair, failed map[string]error) {
 	defer m.lock.Unlock()
 	covered := newCoverage(m.Graph, m.Known)
 	var shown []*guess
-	var unshown []string
+	var unshown, unrendered []string
 	for _, name := range m.Changes.Paths {
 		if !m.MattersToOthers(name, covered.Ledger) || covered.omits(name) {
 			continue
@@ -48,8 +48,12 @@ func (m *Map) Affected() (pairs []*graph.Pair, failed map[string]error) {
 		if lacksApp && !isShown && m.needsOwnApp(name, covered, hasWorkingReader) {
 			unshown = append(unshown, name)
 		}
+		if lacksApp && !isShown && !hasWorkingReader {
+			unrendered = append(unrendered, name)
+		}
 	}
-	own, failed := m.loadUseful(m.guessesFor(m.ctx, unshown))
+	own, failed := m.loadUseful(m.guessesFor(m.ctx, unshown), unrendered)
+	m.addMissingLayers(unrendered, covered, failed)
 	return pairsOf(group.Once(slices.Concat(shown, own))), failed
 }
 
@@ -119,15 +123,15 @@ func (m *Map) try(guesses []*guess) {
 }
 
 // loadUseful returns those of some new guesses that are of use, and the failures of the others by their files. It takes the
-// guess of the map where that has the same one.
-func (m *Map) loadUseful(guesses []*guess) (useful []*guess, failed map[string]error) {
+// guess of the map where that has the same one. The failure for one of the unrendered files is a BrokenGuessError.
+func (m *Map) loadUseful(guesses []*guess, unrendered []string) (useful []*guess, failed map[string]error) {
 	failed = map[string]error{}
 	onMap := map[*guess]*guess{}
 	for _, g := range guesses {
 		if same := m.sameAs(g); same != nil {
 			onMap[g] = same
 			g.before, g.after = onMap[g].before, onMap[g].after
-			g.failed, g.isTried = onMap[g].failed, onMap[g].isTried
+			g.failed, g.isTried, g.failsInWorkTree = same.failed, same.isTried, same.failsInWorkTree
 			continue
 		}
 		g.placeOnDemand(m.guesser)
@@ -138,6 +142,9 @@ func (m *Map) loadUseful(guesses []*guess) (useful []*guess, failed map[string]e
 	for _, g := range group.Where(guesses, func(g *guess) bool { return g.failed != nil }) {
 		for _, name := range g.files {
 			failed[name] = fmt.Errorf("%s does not render: %w", g.what, g.failed)
+			if g.failsInWorkTree && slices.Contains(unrendered, name) {
+				failed[name] = BrokenGuessError{Guess: g.after.Name, cause: failed[name]}
+			}
 		}
 	}
 	for _, g := range withoutOwned(group.Where(guesses, func(g *guess) bool { return g.failed == nil })) {

@@ -109,13 +109,29 @@ func parse(file render.File) *parsedFile {
 		case !Declares(doc.Text):
 			parsed.others += string(doc.Text)
 		case bareAction.Match(doc.Text):
-			template := render.Unsupported("the file is a template of another program")
-			parsed.Declared = append(parsed.Declared, &Declaration{Name: file.Name, File: file.Name, Line: doc.First(), Err: template, syntax: err})
+			parsed.Declared = append(parsed.Declared, templateIn(file.Name, doc.First(), err))
 		default:
 			parsed.Declared = append(parsed.Declared, &Declaration{Name: file.Name, File: file.Name, Line: doc.First(), Err: err})
 		}
 	}
 }
+
+// templateIn returns the declaration for a template of another program. The cause is why it would fail as a manifest.
+func templateIn(file string, line int, cause error) *Declaration {
+	return &Declaration{Name: file, File: file, Line: line, Err: render.Unsupported("the file is a template of another program"), syntax: cause}
+}
+
+// hasVariables reports whether the name, the namespace, a repo or a path of a declaration has a variable of Terraform or envsubst.
+func hasVariables(tree object) bool {
+	fields := []string{kubefields.NestedString(tree, "metadata", "name"), kubefields.NestedString(tree, "metadata", "namespace")}
+	for _, source := range argocd.SourcesIn(tree) {
+		fields = append(fields, kubefields.NestedString(source, "repoURL"), kubefields.NestedString(source, "path"))
+	}
+	return slices.ContainsFunc(fields, variable.MatchString)
+}
+
+// variable matches ${name}. The text ${{name}} has a parameter of an ApplicationSet.
+var variable = regexp.MustCompile(`\$\{[A-Za-z_]`)
 
 // add adds the objects of a document.
 func (f *parsedFile) add(file string, doc stream.Document, tree object) {
@@ -132,6 +148,10 @@ func (f *parsedFile) add(file string, doc stream.Document, tree object) {
 		d := Declare(item.Object, file, item.Line)
 		if d == nil {
 			f.others += phrase.JSON(item.Object)
+			return nil
+		}
+		if hasVariables(item.Object) {
+			f.Declared = append(f.Declared, templateIn(file, item.Line, errors.New("the Application has a variable such as ${name}, which Argo CD does not replace")))
 			return nil
 		}
 		d.Locate = func(path values.Path) int {

@@ -11,7 +11,8 @@ import (
 )
 
 // Deployed returns the pairs of the work tree without those that nothing is meant to deploy: the roots that preview.ignore
-// covers, and the fragments from which Kustomize makes Applications. A preview keeps them, so that no change is hidden.
+// covers, the templates of other programs, and the fragments from which Kustomize makes Applications. A preview keeps them,
+// so that no change is hidden.
 func (g *Graph) Deployed(pairs []*Pair) []*Pair {
 	uses := sync.OnceValue(func() kustomizeUses { return g.findUses(pairs) })
 	isLeftOut := map[*Pair]bool{}
@@ -23,7 +24,8 @@ func (g *Graph) Deployed(pairs []*Pair) []*Pair {
 			isLeftOut[p] = isLeftOut[p.Owner] && (isIgnored || n.File == p.Owner.After.File)
 		case !g.isOutsideGit(p) && changeset.IsData(n.File) && !n.Guessed:
 			_, isInOverlay := changeset.Nearest(n.File, func(dir string) bool { return changeset.HasKustomization(g.Work.Tree, dir) })
-			isLeftOut[p] = isIgnored || (isInOverlay && uses().isFragment(n))
+			isTemplate := n.syntax != nil
+			isLeftOut[p] = isIgnored || isTemplate || (isInOverlay && uses().isFragment(n))
 		}
 	}
 	return group.Where(pairs, func(p *Pair) bool { return !isLeftOut[p] })

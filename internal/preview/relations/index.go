@@ -33,7 +33,7 @@ type index struct {
 	inFiles   concurrent.Cache[sideWord, []string]
 	appliers  concurrent.Cache[destination, appliers]
 	// addedCustom caches the results of addedResources.
-	addedCustom concurrent.Cache[*graph.Pair, []addedResource]
+	addedCustom concurrent.Cache[*graph.Pair, []references.Maker]
 
 	imageUpdaters      func() []imageupdater.Resource
 	losses             func() []loss

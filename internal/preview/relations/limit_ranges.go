@@ -2,12 +2,8 @@ package relations
 
 import (
 	"context"
-	"slices"
-	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/limitrange"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
@@ -37,14 +33,9 @@ func (x *index) limitedPods(ctx context.Context, p *graph.Pair) (problems []Prob
 		earlierRanges := x.rangesOf(ctx, p, x.Apps.Base, namespace)
 		for _, o := range inNamespace {
 			earlier, _ := x.earlierVersion(p, o)
-			old := limitrange.Violations(earlierRanges, earlier)
-			gained := group.Where(limitrange.Violations(ranges, o), func(reason string) bool { return !slices.Contains(old, reason) })
-			if len(gained) == 0 {
-				continue
+			if risk, isLimited := x.Judge.LimitedPods(earlierRanges, ranges, earlier, o); isLimited {
+				problems = append(problems, Problem{Pair: p, Object: o, Risk: risk})
 			}
-			pod, _ := workload.PodOf(o)
-			risk := newRisk(syncrisk.LimitRange, pod.Spec(), strings.Join(gained, ", and "), "change the resources, or the LimitRange", "")
-			problems = append(problems, Problem{Pair: p, Object: o, Risk: risk})
 		}
 	}
 	return problems

@@ -2,14 +2,12 @@ package relations
 
 import (
 	"context"
-	"fmt"
 	"path"
 	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/references"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -17,47 +15,20 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 )
 
-// loss is something that an app no longer provides once it has synced.
+// loss is a loss with the app that has it.
 type loss struct {
-	references.Offer
+	syncrisk.Loss
 	of *graph.Pair
-	// condition is what the deletion of the object waits for, or "".
-	condition string
 }
 
 // findLosses returns what the compared apps stop providing.
 func (x *index) findLosses() (losses []loss) {
-	for _, c := range x.Compared {
-		for _, e := range x.edits(c.Pair) {
-			condition, isGone := x.whenGone(c.Pair, e)
-			if e.Before.Tree == nil || !isGone {
-				continue
-			}
-			var after []references.Offer
-			if e.Change == manifest.Changed {
-				after = references.Offers(e.Placed())
-			}
-			for _, offer := range references.Offers(e.PlacedBefore()) {
-				if !slices.ContainsFunc(after, func(other references.Offer) bool { return other.Covers(offer) }) {
-					losses = append(losses, loss{offer, c.Pair, condition})
-				}
-			}
+	for i, c := range x.Compared {
+		for _, l := range x.Effects[i].Losses {
+			losses = append(losses, loss{l, c.Pair})
 		}
 	}
 	return losses
-}
-
-// whenGone reports whether the old version of an edited object leaves the cluster, and under which condition.
-func (x *index) whenGone(p *graph.Pair, e syncrisk.Edit) (condition string, isGone bool) {
-	if e.Change != manifest.Removed {
-		return "", true
-	}
-	for _, o := range x.synced[p].Objects {
-		if o.ID == e.ID && o.Change == manifest.Removed && len(o.Risks) > 0 {
-			return o.Risks[0].Condition, true
-		}
-	}
-	return "", false
 }
 
 func (x *index) offersOf(ctx context.Context, p *graph.Pair, s *graph.Side) []references.Offer {
@@ -99,32 +70,18 @@ func (x *index) resolves(ctx context.Context, p *graph.Pair, s *graph.Side, r re
 // mayBeMade reports whether the change adds a custom resource that has the name which a reference needs, and
 // whose controller may make that object.
 func (x *index) mayBeMade(p *graph.Pair, r references.Reference) bool {
-	if r.Name == "" && r.Selector == nil { // No word tells which resource makes a grant.
-		return false
-	}
-	words := []string{r.Name}
-	for _, value := range r.Selector {
-		words = append(words, fmt.Sprint(value))
-	}
-	makes := func(added addedResource) bool {
-		isNamedAfterIt := added.id.Namespace == r.Namespace && strings.HasPrefix(r.Name, added.id.Name+"-")
-		return isNamedAfterIt || !slices.ContainsFunc(words, func(word string) bool { return word != "" && !strings.Contains(added.json, `"`+word+`"`) })
-	}
+	makes := func(added references.Maker) bool { return added.MayMake(r) }
 	return slices.ContainsFunc(append(x.neighbours(p), p), func(other *graph.Pair) bool { return slices.ContainsFunc(x.addedResources(other), makes) })
 }
 
-// addedResource is a new custom resource of a kind whose controller is not known.
-type addedResource struct {
-	id   manifest.ID
-	json string
-}
-
-func (x *index) addedResources(p *graph.Pair) []addedResource {
-	return x.addedCustom.Get(p, func() (added []addedResource) {
+func (x *index) addedResources(p *graph.Pair) []references.Maker {
+	return x.addedCustom.Get(p, func() (added []references.Maker) {
 		for _, e := range x.edits(p) {
-			isCustom := strings.Contains(e.ID.Group, ".") && !strings.HasSuffix(e.ID.Group, ".k8s.io") && e.ID.Kind != argocd.Kind
-			if e.Change == manifest.Added && isCustom && !references.IsKnown(e.ID) {
-				added = append(added, addedResource{e.ID, phrase.JSON(e.After.Tree)})
+			if e.Change != manifest.Added {
+				continue
+			}
+			if maker, isMaker := references.MakerOf(e.Placed()); isMaker {
+				added = append(added, maker)
 			}
 		}
 		return added

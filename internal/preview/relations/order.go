@@ -35,7 +35,7 @@ func (x *index) lateObjects(ctx context.Context, p *graph.Pair) (problems []Prob
 			if !slices.ContainsFunc(added, serves) || slices.ContainsFunc(group.Where(objects, serves), isInTime) {
 				continue
 			}
-			if alike, isOld := x.resolves(ctx, p, x.Apps.Base, r); isOld || holder(r, alike) != nil {
+			if alike, isOld := x.resolves(ctx, p, x.Apps.Base, r); isOld || r.Holder(alike) != nil {
 				continue
 			}
 			reason := "it needs the " + r.String() + ", which the sync creates only after it"

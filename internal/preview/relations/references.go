@@ -13,7 +13,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // brokenByLosses finds the references of an app that the change leaves as they are, but whose targets it takes away.
@@ -35,7 +34,7 @@ func (x *index) brokenByLosses(ctx context.Context, p *graph.Pair) (problems []P
 				continue
 			}
 			if alike, ok := x.resolves(ctx, p, x.Apps.Work, r); !ok && !x.mayBeMade(p, r) {
-				problems = append(problems, x.broken(p, o, r, alike, losses[i].condition))
+				problems = append(problems, x.broken(p, o, r, alike, losses[i].Condition))
 			}
 		}
 	}
@@ -48,6 +47,8 @@ func (x *index) mayNeed(p *graph.Pair, l loss) bool {
 	switch {
 	case !isNear:
 		return false
+	case l.IsRehashed:
+		return x.mentions(p, l.Name)
 	case l.Kind == references.Service && x.mentions(p, l.Name+"."+l.Namespace):
 		return true
 	case l.Kind == "Secret" && x.mentions(p, references.ProxySecretField):
@@ -95,7 +96,7 @@ func (x *index) newReferences(ctx context.Context, p *graph.Pair) (problems []Pr
 				continue
 			}
 			alike, ok := x.resolves(ctx, p, x.Apps.Work, r)
-			if ok || (holder(r, alike) == nil && x.hasUnknownProvider(ctx, p, r)) {
+			if ok || (r.Holder(alike) == nil && x.hasUnknownProvider(ctx, p, r)) {
 				continue
 			}
 			if r.NeedsPermit() && !knowsPermits(p, o, r, alike) {
@@ -114,11 +115,11 @@ func (x *index) newReferences(ctx context.Context, p *graph.Pair) (problems []Pr
 			hint := x.hint(p, r, alike)
 			switch {
 			case hint == "" && x.mayBeMade(p, r):
-			case replacesWorking && (hint != "" || !r.OnlyIfEdited):
+			case replacesWorking && (hint != "" || !r.OnlyIfEdited), !x.IsValidation && r.LacksKey(o.ID, alike):
 				problems = append(problems, x.broken(p, o, r, alike, doubtOfOutside(r, alike)))
 			case hint != "":
-				note := newNote(p, RuleMisspelt, finding.Warning, nameOf(o.ID)+": "+lack(r, alike), finding.Prose(hint))
-				note.Note.At = fieldAtFault(r, alike)
+				note := newNote(p, RuleMisspelt, finding.Warning, nameOf(o.ID)+": "+r.Lack(alike), finding.Prose(hint))
+				note.Note.At = r.FieldAtFault(alike)
 				note.Note.Tree = o.Tree
 				problems = append(problems, note)
 			case r.Name != "" && !r.OnlyIfEdited && !slices.Contains(unknown, r.String()):
@@ -142,7 +143,7 @@ func (x *index) newReferences(ctx context.Context, p *graph.Pair) (problems []Pr
 // ReferenceGrant of that namespace, and the namespace of the user must be no guess.
 func knowsPermits(p *graph.Pair, user manifest.Object, r references.Reference, alike []references.Offer) bool {
 	hasAssumedNamespace := p.After.Guessed && user.ID.Namespace == p.After.App.DestinationNamespace()
-	return holder(r, alike) != nil && !hasAssumedNamespace
+	return r.Holder(alike) != nil && !hasAssumedNamespace
 }
 
 // namesOtherKind reports whether a reference is taken to name a kind of another project, which is not followed. Its group counts
@@ -151,7 +152,7 @@ func (x *index) namesOtherKind(ctx context.Context, p *graph.Pair, r references.
 	if !r.MayNameOtherKind() {
 		return false
 	}
-	if holder(r, alike) == nil {
+	if r.Holder(alike) == nil {
 		return true
 	}
 	isNamed := func(o manifest.Object) bool {
@@ -165,70 +166,19 @@ func (x *index) namesOtherKind(ctx context.Context, p *graph.Pair, r references.
 	return false
 }
 
-// hasWrongGroup reports whether git has the object that a reference names, but in another API group.
-func hasWrongGroup(r references.Reference, alike []references.Offer) bool {
-	offer := holder(r, alike)
-	return offer != nil && !offer.IsInGroupOf(r)
-}
-
-// isDenied reports whether a reference lacks a permission, and not the Gateway that would give it. A grant has no name.
-func isDenied(r references.Reference, alike []references.Offer) bool {
-	return r.NeedsPermit() && (r.Name == "" || holder(r, alike) != nil)
-}
-
 // broken returns the risk of a reference that worked in the base.
 func (x *index) broken(p *graph.Pair, o manifest.Object, r references.Reference, alike []references.Offer, condition string) Problem {
 	if p.Root().Doubt != "" {
 		condition = "" // The condition of a loss is about the assumed Application too, and all risks of its app get one later.
 	}
 	condition = phrase.Join(", ", condition, x.doubtOfUnrendered(p, r))
-	risk := newRisk(syncrisk.BrokenReference, fieldAtFault(r, alike), lack(r, alike), finding.Prose(x.hint(p, r, alike)), condition)
+	risk := newRisk(syncrisk.BrokenReference, r.FieldAtFault(alike), r.Lack(alike), finding.Prose(x.hint(p, r, alike)), condition)
 	return Problem{Pair: p, Object: o, Risk: risk}
-}
-
-// fieldAtFault returns the field of the key or port if git has the object that a reference names, and else that of the name.
-func fieldAtFault(r references.Reference, alike []references.Offer) values.Path {
-	if r.PartAt != nil && holder(r, alike) != nil && !hasWrongGroup(r, alike) {
-		return r.PartAt
-	}
-	return r.At
-}
-
-// holder returns the offer that a reference names, which lacks the part that it needs, or nil.
-func holder(r references.Reference, alike []references.Offer) *references.Offer {
-	if i := slices.IndexFunc(alike, func(o references.Offer) bool { return o.Has(r) }); i >= 0 {
-		return &alike[i]
-	}
-	return nil
-}
-
-// lack says what a reference does not find.
-func lack(r references.Reference, alike []references.Offer) string {
-	switch hasObject := holder(r, alike) != nil; {
-	case isDenied(r, alike):
-		cause, _ := r.Denial()
-		return cause
-	case hasWrongGroup(r, alike):
-		return "the " + r.String() + " is not in the API group " + r.OtherGroup
-	case r.Kind == references.Pod && hasObject:
-		return "the selected pods have no " + r.Part
-	case r.Kind == references.Pod:
-		return "no pods have the labels that the Service selects"
-	case r.Kind == references.SelectedService && hasObject:
-		return "the selected Services have no " + r.Part
-	case r.Kind == references.SelectedService:
-		return "no Service has the labels that it selects"
-	case hasObject:
-		return "the " + r.String() + " has no " + r.Part
-	case r.IsAtProxy && !r.InAnyNamespace():
-		return "no app provides the " + r.String() + " in the namespace " + r.Namespace + ", where the Gateway's proxy runs"
-	}
-	return "no app provides the " + r.String()
 }
 
 // doubtOfOutside returns the condition of a risk for a name that git never had.
 func doubtOfOutside(r references.Reference, alike []references.Offer) string {
-	if holder(r, alike) != nil && !r.MayNameOtherKind() {
+	if r.Holder(alike) != nil && !r.MayNameOtherKind() {
 		return ""
 	}
 	return "unless something outside git provides it"
@@ -236,14 +186,14 @@ func doubtOfOutside(r references.Reference, alike []references.Offer) string {
 
 // hint returns what suggests that a reference is a slip, or "".
 func (x *index) hint(p *graph.Pair, r references.Reference, alike []references.Offer) string {
-	if isDenied(r, alike) {
+	if r.IsDenied(alike) {
 		_, next := r.Denial()
 		return next
 	}
-	if hasWrongGroup(r, alike) {
+	if r.HasWrongGroup(alike) {
 		return r.GroupAdvice()
 	}
-	if offer := holder(r, alike); offer != nil {
+	if offer := r.Holder(alike); offer != nil {
 		const few = 5
 		return cmp.Or(question(intended(r.Part, offer.Parts)), "it has "+cmp.Or(phrase.List(offer.Parts, few), "none"))
 	}

@@ -36,6 +36,9 @@ type Comparison struct {
 	RandomFields int
 	// LeavesOutSource is true if an unchanged source cannot be rendered here, so that the app has more objects than these.
 	LeavesOutSource bool
+	// IsBrokenGuess is true if the app fails on both sides, and git does not show all of its Application. After.Failed then
+	// counts as skipped.
+	IsBrokenGuess bool
 	// Parsed keeps the templates for further renders, until the caller clears it.
 	Parsed *helmengine.Parsed
 }
@@ -175,6 +178,9 @@ func (c *Comparison) PairAllCharts(each func(before, after *Release)) {
 		pairReleases(before, c.After.kustomized(), each)
 	}
 }
+
+// AllReleases returns the Releases, and the charts of kustomizations.
+func (r Side) AllReleases() []*Release { return slices.Concat(r.Releases, r.kustomized()) }
 
 // kustomized returns the entries of helmCharts that load.
 func (r Side) kustomized() (releases []*Release) {

@@ -29,6 +29,7 @@ func (c *Comparison) doubtGuessedOwner() {
 		return
 	}
 	c.After.Failed = fmt.Errorf("%w: %w", render.Unsupported("it fails on both sides with the spec that its assumed owner gives it"), after)
+	c.IsBrokenGuess = true
 }
 
 // doubtBrokenGuess leaves out an assumed app that fails before the change too. Most likely nothing deploys it.
@@ -36,6 +37,7 @@ func (c *Comparison) doubtBrokenGuess() {
 	fails := func(side Side) bool { return side.Failed != nil && !graph.IsSkipped(side.Failed) }
 	if c.Pair.Node().Guessed && fails(c.Before) && fails(c.After) {
 		c.After.Failed = fmt.Errorf("%w: %w", render.Unsupported("it does not render, with or without the change"), c.After.Failed)
+		c.IsBrokenGuess = true
 	}
 }
 

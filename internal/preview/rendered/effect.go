@@ -52,6 +52,7 @@ func changeOf(ctx context.Context, c *Comparison) syncrisk.Change {
 	change.IsAssumed = p.Node().Guessed && set == nil // What stands for the apps of a set has the set's own template.
 	if app := change.After.App; set != nil && app != nil {
 		change.IsSyncedBySet, change.SetHold = appset.RollingSync(set.Node().Tree, app.Labels())
+		change.HoldsLaterSteps = change.IsSyncedBySet && appset.HasLaterStep(set.Node().Tree, app.Labels())
 	}
 	if len(c.Differences) > 0 && !change.IsAssumed { // The destination of an assumed app is made up.
 		change.SkippingSecret = p.After.SkippingSecret()

@@ -1,63 +1,102 @@
 package result
 
 import (
+	"slices"
+
 	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/rules"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// RuleFailed is the rule for an app that does not render after a change.
-const RuleFailed = "preview-failed"
+const (
+	// RuleFailed is the rule for an app that does not render after a change.
+	RuleFailed = "preview-failed"
+	// ruleIgnored is the rule for a changed field whose live value a sync keeps.
+	ruleIgnored = "change-ignored"
+)
 
-// Brought returns the risks and the findings that a change brings, for package decision.
+// Brought returns all that a change brings, for package decision: its risks, its findings, and the apps that could not be checked.
+// The edits, the hook and the CI job all decide by it.
 func (r *Report) Brought() (found []finding.Finding) {
 	for _, a := range r.Apps {
-		for _, f := range a.brought() {
-			f.App = a.Name
-			found = append(found, f)
+		found = append(found, a.brought()...)
+	}
+	return found
+}
+
+// brought returns the part of Brought for one app. A finding without a place gets that of the Application.
+func (a App) brought() []finding.Finding {
+	found := slices.Concat(a.riskFindings(), a.ownFindings(), a.ignoredFields(), a.unchecked())
+	for i, f := range found {
+		found[i].App = a.UniqueName()
+		if f.File == "" {
+			found[i].File, found[i].Line = a.File, a.Line
 		}
 	}
 	return found
 }
 
-// brought returns the risks and the findings of one app. The preview's errors count as one warning, because they can rest on an
-// assumption about the cluster. Only a leak stays an error.
-func (a App) brought() (found []finding.Finding) {
+func (a App) riskFindings() (found []finding.Finding) {
 	for _, risk := range a.Risks {
-		found = append(found, risk.Finding("the Application "+a.Name))
+		found = append(found, risk.Finding(manifest.ID{Kind: argocd.Kind, Name: a.Name}))
 	}
 	for _, o := range a.Objects {
 		for _, risk := range o.Risks {
-			found = append(found, risk.Finding(o.Kind+" "+o.Name))
+			found = append(found, risk.Finding(o.ID))
 		}
-	}
-	fails := a.Result == Failed
-	for _, f := range a.Findings {
-		if f.Severity == finding.Error && decision.ClassOf(f) != rules.Leak {
-			fails = true
-			continue
-		}
-		found = append(found, f)
-	}
-	if fails && !a.FailsInBase {
-		found = append(found, finding.Finding{Rule: RuleFailed, Severity: finding.Warning, Message: a.Name + " does not render after the change"})
 	}
 	return found
 }
 
-// Unchecked returns a warning for each app that a change affects, and that was not compared for lack of a chart or because of a limit.
-// What no run can render, such as the app of a plugin, is not among them.
-func (r *Report) Unchecked() (found []finding.Finding) {
-	for _, a := range r.Apps {
-		canBeCompared := a.Cause == CauseUnavailable || a.Cause == CauseLimit
-		if !canBeCompared || a.Untouched || a.IsBesideKnownApps {
+// ownFindings returns the Findings. The errors of an app that does not render count as one warning, because the failure can rest on
+// an assumption about the cluster. They count as none if the base fails too.
+func (a App) ownFindings() (found []finding.Finding) {
+	failure := finding.Finding{Message: a.Name + " does not render after the change"}
+	for _, f := range slices.Backward(a.Findings) {
+		if a.Result == Failed && f.Severity == finding.Error && decision.ClassOf(f) != rules.Leak {
+			failure = f
 			continue
-		}
-		f := finding.Finding{Rule: decision.RuleUnchecked, Severity: finding.Warning, App: a.Name, Message: "the objects of " + a.Name + " could not be checked"}
-		if a.Cause == CauseUnavailable {
-			f.Next = "run the same command with --fetch"
 		}
 		found = append(found, f)
 	}
+	slices.Reverse(found)
+	if a.Result == Failed && !a.FailsInBase {
+		failure.Rule = RuleFailed
+		failure.Severity = finding.Warning
+		found = append(found, failure)
+	}
 	return found
+}
+
+// ignoredFields returns a warning if a sync keeps the live value of a changed field.
+func (a App) ignoredFields() []finding.Finding {
+	for _, o := range a.Objects {
+		if slices.ContainsFunc(o.Fields, func(f Field) bool { return f.NotSynced }) {
+			return []finding.Finding{{Rule: ruleIgnored, Severity: finding.Warning, Message: "a sync keeps the live value of a changed field"}}
+		}
+	}
+	return nil
+}
+
+// unchecked returns a warning if the change affects the app, and the app lacks a chart, exceeds a limit or renders on neither side.
+// What no run can render, such as the app of a plugin, gets none. Neither does a removed app, whose unknown objects are a risk.
+func (a App) unchecked() []finding.Finding {
+	f := finding.Finding{Rule: decision.RuleUnchecked, Severity: finding.Warning, Message: "the objects of " + a.Name + " could not be checked"}
+	switch {
+	case a.Untouched, a.IsBystander, a.IsBesideKnownApps, a.Result == Removed:
+		return nil
+	case a.Cause == CauseUnavailable:
+		f.Next = decision.RunWithFetch
+	case a.NeverRenders && a.Guess != "":
+		f.Next = finding.Prose("pass its Application with -f, or commit that; " + IgnoreAdvice(a.Guess))
+	case a.NeverRenders && a.Assumptions != nil:
+		f.Next = "pass what git does not show with -f, such as the cluster Secrets of its ApplicationSet"
+	case a.NeverRenders:
+		f.Next = "first repair what keeps it from rendering"
+	case a.Cause != CauseLimit:
+		return nil
+	}
+	return []finding.Finding{f}
 }

@@ -5,16 +5,16 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/rules"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// FailOn holds the values of --fail-on: the kinds of risk, the results and the severity that block a change.
+// FailOn holds the values of --fail-on: the rules, the results and the severity that block a change.
 type FailOn []string
 
 // The values of --fail-on that are no kind of risk, result or severity.
@@ -22,18 +22,11 @@ const (
 	// NewlyFailed is for an app that the change keeps from rendering, and Unavailable for a changed app whose chart or repo cannot be had.
 	NewlyFailed = "newly-failed"
 	Unavailable = "unavailable"
-	// Harm stands for all that a CI job blocks by default.
+	// Harm stands for all that stops an edit, and is the default of a CI job.
 	Harm = "harm"
 )
 
-func harms() FailOn {
-	return FailOn{
-		string(syncrisk.DataLoss), NewlyFailed, string(syncrisk.Refused), string(syncrisk.BrokenReference), string(syncrisk.PodSecurity),
-		string(syncrisk.LimitRange), string(syncrisk.Conflict), Unavailable,
-	}
-}
-
-// FailOnValues returns what --fail-on takes.
+// FailOnValues returns what --fail-on takes, besides the id of any other rule.
 func FailOnValues() []string {
 	known := []string{Harm}
 	for _, kind := range syncrisk.RiskKinds() {
@@ -53,7 +46,7 @@ func ParseFailOn(values []string) (FailOn, error) {
 	var failOn FailOn
 	for _, value := range values {
 		value = strings.TrimSpace(value)
-		if !slices.Contains(known, value) {
+		if _, isRule := rules.Lookup(value); !isRule && !slices.Contains(known, value) {
 			return nil, fmt.Errorf("--fail-on %q is unknown; %s%s", value, choices, phrase.Suggest(value, known))
 		}
 		if !slices.Contains(failOn, value) {
@@ -66,38 +59,59 @@ func ParseFailOn(values []string) (FailOn, error) {
 	return failOn, nil
 }
 
-// Found returns the values that apply to a report, with those that Harm stands for in its place. A risk counts even if it has a condition.
+// Found returns the values that apply to a report. In place of Harm, it returns a value for each rule that stops the change. A risk
+// counts even if it has a condition.
 func (f FailOn) Found(r *Report) []string {
+	present := r.conditions()
+	found := group.Where(f, func(value string) bool { return present[value] })
+	if !slices.Contains(f, Harm) {
+		return found
+	}
+	var stopping []string
+	for _, cause := range r.Stopping() {
+		switch {
+		case cause.Rule == RuleFailed:
+			stopping = append(stopping, NewlyFailed)
+		case cause.Rule == decision.RuleUnchecked && cause.Next == decision.RunWithFetch && present[Unavailable]:
+			stopping = append(stopping, Unavailable)
+		default:
+			stopping = append(stopping, cause.Rule)
+		}
+	}
+	return group.Once(slices.Concat(stopping, found))
+}
+
+// conditions returns the values of --fail-on that apply to the report, apart from Harm.
+func (r *Report) conditions() map[string]bool {
 	present := map[string]bool{string(finding.Warning): r.Warnings() > 0}
 	for _, app := range r.Apps {
+		for _, f := range app.unaccepted() {
+			present[f.Rule] = present[f.Rule] || f.Severity != finding.Info
+		}
 		if app.isIncomplete() && !app.IsBesideKnownApps {
 			present[string(NotCompared)] = true
 		}
 		if app.Result == Failed {
 			present[string(Failed)] = true
-			present[NewlyFailed] = present[NewlyFailed] || !app.FailsInBase
 		}
-		if app.IsUnavailable && !app.Untouched {
+		if app.IsUnavailable && !app.Untouched && !app.accepts(decision.RuleUnchecked) {
 			present[Unavailable] = true
 		}
-		risks := slices.Clone(app.Risks)
+		if app.AcceptedLoss != "" {
+			present[string(syncrisk.Prune)] = true
+		}
 		for _, o := range app.Objects {
-			risks = append(risks, o.Risks...)
 			if o.MayRestart {
 				present[string(syncrisk.Restart)] = true
 			}
 			// What an invalid update would do is unknown, so it must not pass a gate on updates that fail.
-			if o.Change == manifest.Changed && slices.ContainsFunc(o.Risks, func(r syncrisk.Risk) bool { return r.Kind == syncrisk.Refused }) {
+			isRefused := slices.ContainsFunc(o.Risks, func(r syncrisk.Risk) bool { return r.Kind == syncrisk.Refused })
+			if o.Change == manifest.Changed && isRefused && !app.accepts(string(syncrisk.Refused)) {
 				present[string(syncrisk.Immutable)] = true
 			}
 		}
-		for _, risk := range risks {
-			if risk.Kind == syncrisk.DataLoss && app.AcceptedLoss != "" {
-				risk.Kind = syncrisk.Prune
-			}
-			present[string(risk.Kind)] = true
-		}
 	}
+	present[NewlyFailed] = present[RuleFailed]
 	// A pruned object that holds data has only the worse kind of risk, and must not pass a gate on pruning.
 	if present[string(syncrisk.DataLoss)] {
 		present[string(syncrisk.Prune)] = true
@@ -109,21 +123,7 @@ func (f FailOn) Found(r *Report) []string {
 	if present[string(syncrisk.Immutable)] {
 		present[string(syncrisk.Refused)] = true
 	}
-	if slices.Contains(f, Harm) {
-		f = group.Once(slices.Concat(harms(), f))
-	}
-	return slices.DeleteFunc(slices.Clone(f), func(value string) bool { return !present[value] })
-}
-
-// AcceptLosses records the reasons for which a change accepts that some apps lose data. Their risks stay, and fail no gate on data loss.
-func (r *Report) AcceptLosses(accepted []config.AcceptedLoss, detector *secret.Detector) {
-	for i, a := range r.Apps {
-		for _, entry := range accepted {
-			if a.LosesData() && entry.App == a.UniqueName() {
-				r.Apps[i].AcceptedLoss = detector.Mask(entry.Reason)
-			}
-		}
-	}
+	return present
 }
 
 // LosesData reports whether the app has a risk of data loss that is not accepted.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -32,6 +33,9 @@ type Report struct {
 	Unchanged int `json:"unchanged"`
 	// Notes holds what a reader must know to judge the report, and what belongs to no single app.
 	Notes []string `json:"notes,omitempty"`
+
+	// lowered holds the severities below error that .apl.yaml gives some rules.
+	lowered config.Severities
 }
 
 // NewReport returns a report without apps.
@@ -78,11 +82,13 @@ func (r *Report) MayBreak() bool {
 }
 
 // breaking returns the risks that break what runs after a sync.
-func breaking() FailOn {
-	return FailOn{
-		string(syncrisk.BrokenReference), string(syncrisk.PodSecurity), string(syncrisk.LimitRange), string(syncrisk.Conflict),
-		string(syncrisk.BreakingCRD), string(syncrisk.LeavesNodes),
+func breaking() (kinds FailOn) {
+	for _, kind := range syncrisk.RiskKinds() {
+		if !kind.IsNotice() && !kind.IsRefusal() && kind != syncrisk.DataLoss {
+			kinds = append(kinds, string(kind))
+		}
 	}
+	return kinds
 }
 
 // OnlyImmutable reports whether immutable fields change, and nothing else is lost, refused or broken.
@@ -160,6 +166,10 @@ type App struct {
 	Risks []syncrisk.Risk `json:"risks,omitempty"`
 	// AcceptedLoss is the reason with which the change accepts that the app loses data, in .apl.yaml.
 	AcceptedLoss string `json:"acceptedLoss,omitempty"`
+	// Accepted holds the other rules that the change accepts there.
+	Accepted []Acceptance `json:"accepted,omitempty"`
+	// Stops holds the rules of the app's findings among Report.Stopping. Only Report.Accept sets it.
+	Stops []string `json:"stops,omitempty"`
 	// Settings lists the changed fields of the Application itself, apart from its values.
 	Settings []Field  `json:"settings,omitempty"`
 	Values   []Field  `json:"values,omitempty"`
@@ -194,6 +204,10 @@ type App struct {
 	OfOwners []Assumption `json:"-"`
 	// FailsInBase is true if the app does not render without the change, and the change adds no failure to that.
 	FailsInBase bool `json:"-"`
+	// NeverRenders is true if no side shows the app's objects, although no chart is missing, and the change repairs no failure.
+	NeverRenders bool `json:"-"`
+	// Guess is the folder or the value file of an app that is only assumed, as preview.ignore takes it. It is "" for a known app.
+	Guess string `json:"-"`
 	// IsRepaired is true if the app renders only with the change.
 	IsRepaired bool `json:"-"`
 	// IsUnavailable is true if the change touches the app, and the work tree names a chart or a repo for it that cannot be had.

@@ -22,7 +22,7 @@ func HideInReport(report *result.Report, secrets mask.Contents) {
 
 // hideInEntry masks the secrets of all apps in the names and sentences of an entry.
 func hideInEntry(a *result.App, secrets mask.Contents) {
-	for _, name := range []*string{&a.Name, &a.LongName, &a.Application, &a.Set} {
+	for _, name := range []*string{&a.Name, &a.LongName, &a.Application, &a.Set, &a.Guess} {
 		*name = secrets.HideTokens(*name)
 	}
 	a.Reason = secrets.HideInMessage(a.Reason)
@@ -63,6 +63,7 @@ func hideInEntry(a *result.App, secrets mask.Contents) {
 		f := &a.Findings[i]
 		f.App = secrets.HideTokens(f.App)
 		f.Path = secrets.HideTokens(f.Path)
+		f.Lost = secrets.HideTokens(f.Lost)
 		f.Message = secrets.HideInMessage(f.Message)
 		f.Next = f.Next.Map(secrets.HideTokens)
 	}

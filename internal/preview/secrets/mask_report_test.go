@@ -17,7 +17,7 @@ const token = "Zq9plain2025x7KdW4"
 // HideInReport names the fields by hand. A new text of the report must be added there, or here with its reason.
 func TestHideInReportMissesNoText(t *testing.T) {
 	exempt := map[string][]string{
-		"the program sets it":     {"APIVersion", "Kind", "Base", "Behind", "ArgoCD", "Helm", "KubeVersion", "Result", "Cause", "Change", "Rule", "Severity"},
+		"the program sets it":     {"APIVersion", "Kind", "Base", "Behind", "ArgoCD", "Helm", "KubeVersion", "Result", "Cause", "Change", "Rule", "Stops", "Severity"},
 		"the app's Masker has it": {"Settings", "Values", "Fields", "Manifest", "ID", "Hooks"},
 	}
 	report := &result.Report{}
@@ -34,8 +34,9 @@ func TestHideInReportMissesNoText(t *testing.T) {
 			missed = append(missed, strings.Join(path, "."))
 		}
 	})
-	// An annotation in CI needs the real name of its file, which git shows anyway. The reason for a loss is added later.
-	if diff := cmp.Diff([]string{"Apps.File", "Apps.AcceptedLoss", "Apps.Findings.File", "Apps.Findings.OtherFile"}, missed); diff != "" {
+	// An annotation in CI needs the real name of its file, which git shows anyway. The reason for an acceptance is added later.
+	want := []string{"Apps.File", "Apps.AcceptedLoss", "Apps.Accepted.Reason", "Apps.Findings.File", "Apps.Findings.OtherFile"}
+	if diff := cmp.Diff(want, missed); diff != "" {
 		t.Errorf("the texts that keep a secret (-want +got):\n%s", diff)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -146,7 +147,7 @@ func (p *probe) unknown() []marker.Value {
 	}
 	return slices.DeleteFunc(p.written(), func(v marker.Value) bool {
 		edited := p.other != nil && !kept[v.Text()] && !mask.Ordinary(v.Text())
-		return !edited && len(mask.Tokens(v.Text())) == 0
+		return !edited && secretvalues.IsPublic(v)
 	})
 }
 

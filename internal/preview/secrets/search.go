@@ -283,7 +283,7 @@ func (c *subject) newMasker(ctx context.Context, contents mask.Contents, secrets
 			followed = append(followed, detectedWords(p, m.Secrets)...)
 		}
 		if p.Rendered != nil && len(c.Differences) > 0 {
-			m.Fields.Add(p.Fields(ctx, followed))
+			m.Follow(ctx, p.Release, followed)
 			p.parsed.Clear()
 			m.followed = append(m.followed, marker.Texts(followed)...)
 		}

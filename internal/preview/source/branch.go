@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 )
 
 // Head names the default branch if the clone does not know which that is.
@@ -20,12 +22,21 @@ type target struct {
 	assumed map[string]bool
 	// followed counts the branches that apps follow.
 	followed int
+	// isBehind reports whether a branch is an ancestor of the base, so that it is fast-forwarded to the change sooner or later.
+	isBehind func(branch string) bool
 }
 
 func (r *Repo) findTarget(ctx context.Context) *target {
 	t := &target{standard: r.own.branchOf(ctx, "refs/remotes/origin/HEAD")}
 	if base := r.options.Base; base != Head && base != "@" { // HEAD is the branch of the change, not its target.
 		t.named = r.own.branchOf(ctx, base)
+	}
+	var answers concurrent.Cache[string, bool]
+	t.isBehind = func(branch string) bool {
+		return answers.Get(branch, func() bool {
+			ref, _ := r.own.resolve(branch)
+			return ref != "" && r.own.git.Run(ctx, "merge-base", "--is-ancestor", "--end-of-options", ref, r.options.Base) == nil
+		})
 	}
 	return t
 }
@@ -44,7 +55,7 @@ func (c *clone) branchOf(ctx context.Context, revision string) string {
 }
 
 func (t *target) includes(branch string) bool {
-	return t.assumed == nil || t.assumed[branch] || t.mayBe(branch)
+	return t.assumed == nil || t.assumed[branch] || t.mayBe(branch) || t.isBehind(branch)
 }
 
 func (t *target) mayBe(branch string) bool {

@@ -36,3 +36,20 @@ func TestIsSameCommit(t *testing.T) {
 		}
 	}
 }
+
+func TestBranchesThatAChangeReaches(t *testing.T) {
+	home(t)
+	dir := newClone(t, ownURL, files{"a": "1"})
+	git(t, dir, "branch", "behind")
+	git(t, dir, "switch", "-qc", "apart")
+	commit(t, dir, files{"b": "1"})
+	git(t, dir, "switch", "-q", "main")
+	commit(t, dir, files{"a": "2"})
+	r := open(t, Options{Dir: dir, Base: "main"})
+	r.Follow([]string{"main"})
+	for branch, want := range map[string]bool{"main": true, "behind": true, "apart": false, "unknown": false} {
+		if got := r.Work.Own(ownURL, branch); got != want {
+			t.Errorf("%s: got %t, want %t", branch, got, want)
+		}
+	}
+}

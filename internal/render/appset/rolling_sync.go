@@ -8,6 +8,16 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 )
 
+// HasLaterStep reports whether the step of a RollingSync that selects an app with some labels is followed by another step.
+func HasLaterStep(set map[string]any, labels map[string]string) bool {
+	steps := kubefields.Nested[[]any](set, "spec", "strategy", "rollingSync", "steps")
+	own := slices.IndexFunc(steps, func(step any) bool {
+		isSelected, _ := selects(step, labels)
+		return isSelected
+	})
+	return own >= 0 && own < len(steps)-1
+}
+
 // RollingSync reports whether a set starts the syncs of its app with some labels. If the set's strategy holds the app instead,
 // so that only a person can sync it, the cause is returned. A set without steps does neither, and its apps keep their own
 // automated sync. A label that has an UnknownPart never holds an app.

@@ -81,6 +81,9 @@ func generateUnknown(ctx context.Context, version argoversion.Version, set objec
 var (
 	// clusterMetadata matches the use of a label or an annotation in a set as JSON, with or without the function index.
 	clusterMetadata = regexp.MustCompile(`metadata\.(labels|annotations)(?:\.|\)? +\\")([\w./-]+)`)
+	// variableKey matches the key that a set takes from a variable, which can hold the labels or the annotations. The first group
+	// is the default value that the set gives it, if any.
+	variableKey = regexp.MustCompile(`(default +\S+ +\()?index +\$\w+ +\\"([\w./-]+)`)
 	// parameterName matches the name of a parameter without goTemplate, and fieldName one with it.
 	parameterName = regexp.MustCompile(`\{\{\s*(\w[\w./-]*)\s*\}\}`)
 	fieldName     = regexp.MustCompile(`\{\{-?\s*\.(\w+)`)
@@ -91,6 +94,12 @@ func (g *generation) unknownCluster(selector metav1.LabelSelector) object {
 	metadata := map[string]map[string]string{"labels": {}, "annotations": {}}
 	for _, use := range clusterMetadata.FindAllStringSubmatch(phrase.JSON(g.spec), -1) {
 		metadata[use[1]][use[2]] = UnknownValue
+	}
+	for _, use := range variableKey.FindAllStringSubmatch(phrase.JSON(g.spec), -1) {
+		if hasDefault := use[1] != ""; !hasDefault {
+			metadata["labels"][use[2]] = UnknownValue
+			metadata["annotations"][use[2]] = UnknownValue
+		}
 	}
 	maps.Copy(metadata["labels"], selector.MatchLabels)
 	return g.clusterParameters(argocd.Cluster{

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 )
 
 // The build options without which Kustomize refuses some kustomizations.
@@ -47,15 +49,20 @@ func (f *Flags) Add(from, text string) error {
 			if value != "false" {
 				added.On = append(added.On, name)
 			}
+		case "--enable-alpha-plugins": // Kustomize counts Helm among the plugins.
+			if value != "false" {
+				added.On = append(added.On, EnableHelm)
+			}
 		case "--helm-api-versions":
 			added.APIVersions = append(added.APIVersions, value)
 		case "--helm-kube-version": // Argo CD passes its own after it.
-		case "--helm-command", "--helm-debug", "--reorder", "--stack-trace", "--enable-alpha-plugins", "--enable-exec", "--enable-star",
+		case "--helm-command", "--helm-debug", "--reorder", "--stack-trace", "--enable-exec", "--enable-star",
 			"--network", "--network-name", "--mount", "--env", "-e", "--as-current-user":
 		default:
 			return fmt.Errorf("%s: kustomize build has no option %q", from, name)
 		}
 	}
+	added.On = group.Once(added.On)
 	*f = added
 	return nil
 }

@@ -82,7 +82,7 @@ func findInFiles(ctx context.Context, a inventory.App, release helmtemplate.Inpu
 	}
 	all := slices.Concat(custom, managed)
 	if len(all) == 0 || release.Chart == nil {
-		return slices.DeleteFunc(all, isPublic), len(all) == 0
+		return slices.DeleteFunc(all, IsPublic), len(all) == 0
 	}
 
 	// A managed value that is overridden is not rendered, but a report shows it beside the override.

@@ -20,10 +20,11 @@ var (
 // Suspects returns the values of a tree that count as secrets where no chart can tell: those that look generated, apart
 // from images and public IDs.
 func Suspects(tree map[string]any) []marker.Value {
-	return slices.DeleteFunc(Generated(tree), isPublic)
+	return slices.DeleteFunc(Generated(tree), IsPublic)
 }
 
-func isPublic(v marker.Value) bool {
+// IsPublic reports whether a value is no secret, because it names an image or has no generated part but for a public ID.
+func IsPublic(v marker.Value) bool {
 	namesImage := imageKey.MatchString(v.Path[len(v.Path)-1].Key)
 	return namesImage || len(tokensOf(v.Text())) == 0
 }

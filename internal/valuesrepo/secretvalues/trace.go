@@ -37,7 +37,7 @@ func among(ctx context.Context, release helmtemplate.Input, supplied map[string]
 	release, _ = release.Try(ctx) // It picks a version and APIs that the chart takes. An error comes up again below.
 	secrets, err := secretsOf(ctx, release, candidates)
 	if err != nil {
-		return slices.DeleteFunc(slices.Clone(candidates), isPublic), false
+		return slices.DeleteFunc(slices.Clone(candidates), IsPublic), false
 	}
 	if len(release.UnknownAPIs()) == 0 || len(release.Chart.FilesWith("Secret")) == 0 {
 		return secrets, true

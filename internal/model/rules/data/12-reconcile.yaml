@@ -160,13 +160,15 @@ rules:
   cause: >-
     Before a command changes an app, it renders the app as it was and as it will be. A chart was not available at the
     revision that the app needs, or the controller ran out of time. So nothing tells whether the sync fails, or deletes data.
+    An app that renders neither before nor after the change is unchecked too, also if it is only assumed.
 
 
     `reconcile`, `collect` and the controller hold such an app if it has overrides, and report an error. The controller tries again.
     The finding is a note for an app without overrides, and for an object of a kind whose CRD is not known.
   fix: >-
     Make the chart available with `--charts DIR` or `--fetch`. If an old chart is gone for good, compare the objects yourself, and
-    pass `--accept-risks=APP` to `reconcile` or `collect`.
+    pass `--accept-risks=APP` to `reconcile` or `collect`. For an assumed app, pass its Application with `-f`, or add its folder to
+    `preview.ignore` if nothing deploys it.
   example: |-
     kubectl apl reconcile --repo values --charts apl-core
 

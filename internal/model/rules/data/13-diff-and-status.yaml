@@ -339,6 +339,29 @@ rules:
   example: |-
     argocd app sync shop
 
+- id: rolling-sync-stalls
+  severity: warning
+  class: harm
+  meaning: a step of a RollingSync will never end
+  cause: >-
+    The change removes an object from an app of an ApplicationSet with a RollingSync, and the set's syncs do not prune it. So the app
+    stays out of sync, and the apps of the later steps get no release until someone prunes the object.
+  fix: Give the set's template `automated.prune`, or prune the object by hand after the push.
+  example: |-
+    argocd app sync shop-dev --prune
+
+- id: signature-required
+  severity: warning, info
+  class: futile
+  meaning: the app's project takes only signed commits
+  cause: >-
+    The AppProject has `signatureKeys`, or a policy in `sourceIntegrity`. After an unsigned commit, Argo CD syncs none of the project's
+    apps from that branch, until a signed commit follows. This is a warning for an edit with `--push`, if git is not set to sign.
+    We do not check which key signs.
+  fix: Sign the commit with one of the project's keys. For a pull request, the last commit of the merge needs the signature.
+  example: |-
+    git config commit.gpgSign true
+
 - id: rollout-held
   severity: info
   class: notice

@@ -8,9 +8,11 @@ rules:
     The sync deletes an object that holds data, such as a claim or a database cluster, or creates it again.
     `reconcile`, `collect` and the controller report this as an error.
   fix: >-
-    Keep the object, or back up its data. Then confirm, or pass `--yes`. For `reconcile` and `collect`, pass `--accept-risks=APP`.
+    Keep the object, or back up its data. Then confirm, or name the object in `--accept-data-loss`. A pull request needs an entry
+    in `preview.dataLoss`.
   example: |-
-    kubectl apl values wiki --set persistence.enabled=false --write --yes
+    kubectl apl values wiki --set persistence.enabled=false --write \
+      --accept-data-loss=docs/persistentvolumeclaim/wiki
 
 - id: refused
   severity: warning
@@ -41,6 +43,7 @@ rules:
   meaning: an object refers to one that will be missing
   cause: >-
     The change removes or renames a Secret, a key, a Service or a port that another object uses. Or a Service selects no pods any more.
+    Or a pod gets a reference to a key that the ConfigMap or the Secret in git lacks.
     Or the pods of a hook or of an early wave need an object that their own sync creates later, or a variable comes to stand before
     one that it refers to.
   fix: >-
@@ -73,7 +76,7 @@ rules:
 
 - id: object-conflict
   severity: warning
-  class: notice
+  class: harm
   meaning: two apps overwrite each other's object
   cause: >-
     The change makes an app apply an object that another app of the same Argo CD applies with other content.

@@ -5,8 +5,10 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/proof"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/random"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -43,7 +45,14 @@ func (p *Plan) compare(ctx context.Context, now, next *argocd.Application) Compa
 	if errAfter != nil {
 		return p.unproven(now.Name(), errAfter)
 	}
-	result, err := p.prove(ctx, before, after)
+	earlier, later := cause.App{Application: now}, cause.App{Application: next}
+	result, err := p.prove(ctx, before, after, func(before, after random.Side) {
+		earlier.Output = &before
+		later.Output = &after
+	})
+	if err == nil && result.Count > 0 {
+		err = p.checkLosses(ctx, earlier, later)
+	}
 	if err != nil {
 		return p.unproven(now.Name(), err)
 	}
@@ -58,13 +67,25 @@ func (p *Plan) compare(ctx context.Context, now, next *argocd.Application) Compa
 	return out
 }
 
+// checkLosses adds each loss of data that the new objects bring, since the consent to other changes does not cover it.
+func (p *Plan) checkLosses(ctx context.Context, earlier, later cause.App) error {
+	judged, err := p.in.Checker.CheckChange(ctx, earlier, later)
+	for _, risk := range judged.Risks(p.in.Detector) {
+		if risk.Lost != "" {
+			risk.App = earlier.Application.Name()
+			p.Findings = append(p.Findings, risk)
+		}
+	}
+	return err
+}
+
 func (p *Plan) unproven(application string, err error) Compared {
 	p.add(ruleUnproven, finding.Warning, application, "cannot compare the objects: "+err.Error(), "correct that, or compare them yourself")
 	return Compared{Application: application, Result: Unproven}
 }
 
 // prove compares the rendered objects of all sources at once, because an object can move between sources.
-func (p *Plan) prove(ctx context.Context, before, after []*source) (proof.Result, error) {
+func (p *Plan) prove(ctx context.Context, before, after []*source, rendered func(before, after random.Side)) (proof.Result, error) {
 	oldSide, err := p.side(ctx, p.Old, before, after)
 	if err != nil {
 		return proof.Result{}, err
@@ -73,7 +94,7 @@ func (p *Plan) prove(ctx context.Context, before, after []*source) (proof.Result
 	if err != nil {
 		return proof.Result{}, err
 	}
-	c := proof.Comparison{Before: oldSide, After: newSide, Detector: p.in.Detector}
+	c := proof.Comparison{Before: oldSide, After: newSide, Detector: p.in.Detector, Rendered: rendered}
 	for _, s := range slices.Concat(before, after) {
 		release, _ := s.loaded.Release() // A source with an error shows no object.
 		if release != nil {
