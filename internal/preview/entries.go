@@ -50,7 +50,7 @@ func entries(descriptions []*description) (apps []result.App) {
 // entryOf returns the entry of a pair, without a result.
 func entryOf(p *graph.Pair) result.App {
 	n := p.Node()
-	entry := result.App{Name: p.Name(), Set: n.Set, File: n.File, Line: n.Line, IsAssumed: n.IsOnDemand}
+	entry := result.App{Name: p.Name(), Set: n.Set, File: n.File, Line: n.Line, IsAssumed: n.IsOnDemand, IsIgnored: p.IsIgnored()}
 	if p.LongName() != entry.Name {
 		entry.LongName = p.LongName()
 	}

@@ -127,9 +127,9 @@ func TestMap(t *testing.T) {
 				setOf(edge, `path: 'envs/{{if eq .metadata.labels.stage "prod"}}prod{{else}}test{{end}}'`)["set.yaml"])}),
 			others: "fleet@others fleet@others-2", readers: map[string]string{"envs/prod/kustomization.yaml": "fleet@others-2"},
 		},
-		"an annotation that is read through a variable": {
+		"a server that is a URL, and an annotation that is read through a variable": {
 			files: join(overlays, files{"set.yaml": strings.NewReplacer("spec:\n  gen", "spec:\n  goTemplate: true\n  gen", "{{name}}", "{{.name}}").Replace(
-				setOf(edge, `path: '{{$a := default dict .metadata.annotations}}envs/{{if trim (index $a "host")}}prod{{end}}'`)["set.yaml"])}),
+				setOf(edge, `path: '{{$a := default dict .metadata.annotations}}envs/{{if and (trim (index $a "host")) (urlParse .server).host}}prod{{end}}'`)["set.yaml"])}),
 			others: "envs/test fleet", readers: map[string]string{"envs/prod/kustomization.yaml": "fleet"},
 		},
 		"a template that cannot be expanded": {

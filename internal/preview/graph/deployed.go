@@ -18,17 +18,35 @@ func (g *Graph) Deployed(pairs []*Pair) []*Pair {
 	isLeftOut := map[*Pair]bool{}
 	for _, p := range pairs {
 		n := p.After
-		isIgnored := g.Ignored != nil && g.Ignored(n.File)
 		switch {
-		case p.Owner != nil: // What a deployed app applies is deployed, and an app in a file of its own counts as a root.
-			isLeftOut[p] = isLeftOut[p.Owner] && (isIgnored || n.File == p.Owner.After.File)
-		case !g.isOutsideGit(p) && changeset.IsData(n.File) && !n.Guessed:
+		case p.Owner != nil:
+			isLeftOut[p] = isLeftOut[p.Owner] && g.goesWithOwner(p)
+		case g.isWrittenRoot(p):
 			_, isInOverlay := changeset.Nearest(n.File, func(dir string) bool { return changeset.HasKustomization(g.Work.Tree, dir) })
 			isTemplate := n.syntax != nil
-			isLeftOut[p] = isIgnored || isTemplate || (isInOverlay && uses().isFragment(n))
+			isLeftOut[p] = g.isListed(n.File) || isTemplate || (isInOverlay && uses().isFragment(n))
 		}
 	}
 	return group.Where(pairs, func(p *Pair) bool { return !isLeftOut[p] })
+}
+
+// IsIgnored reports whether preview.ignore says that nothing deploys the pair.
+func (p *Pair) IsIgnored() bool {
+	g := p.Node().Side.Graph
+	if p.Owner != nil {
+		return p.Owner.IsIgnored() && g.goesWithOwner(p)
+	}
+	return g.isWrittenRoot(p) && g.isListed(p.Node().File)
+}
+
+// isWrittenRoot reports whether a pair without an owner has a manifest in git.
+func (g *Graph) isWrittenRoot(p *Pair) bool {
+	return !g.isOutsideGit(p) && changeset.IsData(p.Node().File) && !p.Node().Guessed
+}
+
+// goesWithOwner reports whether nothing deploys a pair if nothing deploys its owner. An app in a file of its own counts as a root.
+func (g *Graph) goesWithOwner(p *Pair) bool {
+	return g.isListed(p.Node().File) || p.Node().File == p.Owner.Node().File
 }
 
 // kustomizeUses says how the kustomizations of a tree use its files, whether or not they can be built here.

@@ -89,9 +89,10 @@ func New(repo *source.Repo, changed *changeset.Changes, loader *render.Loader, o
 func (g *Graph) Ignores(name string) bool {
 	isRecorded := facts.IsRecorded(g.Base.Tree, name) || facts.IsRecorded(g.Work.Tree, name)
 	isOfFlux := changeset.IsBootstrapOfFlux(g.Base.Tree, name) || changeset.IsBootstrapOfFlux(g.Work.Tree, name)
-	isListed := g.Ignored != nil && g.Ignored(name)
-	return isRecorded || isOfFlux || isListed
+	return isRecorded || isOfFlux || g.isListed(name)
 }
+
+func (g *Graph) isListed(name string) bool { return g.Ignored != nil && g.Ignored(name) }
 
 // operatorDeletes reports whether apl-operator deletes a node's Application. It adds the resources finalizer first.
 func (g *Graph) operatorDeletes(n *Node) bool {

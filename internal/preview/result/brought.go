@@ -85,7 +85,7 @@ func (a App) ignoredFields() []finding.Finding {
 func (a App) unchecked() []finding.Finding {
 	f := finding.Finding{Rule: decision.RuleUnchecked, Severity: finding.Warning, Message: "the objects of " + a.Name + " could not be checked"}
 	switch {
-	case a.Untouched, a.IsBystander, a.IsBesideKnownApps, a.Result == Removed:
+	case a.Untouched, a.IsBystander, a.IsBesideKnownApps, a.IsIgnored, a.Result == Removed:
 		return nil
 	case a.Cause == CauseUnavailable:
 		f.Next = decision.RunWithFetch

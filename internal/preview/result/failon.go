@@ -94,7 +94,7 @@ func (r *Report) conditions() map[string]bool {
 		if app.Result == Failed {
 			present[string(Failed)] = true
 		}
-		if app.IsUnavailable && !app.Untouched && !app.accepts(decision.RuleUnchecked) {
+		if app.IsUnavailable && !app.Untouched && !app.IsIgnored && !app.accepts(decision.RuleUnchecked) {
 			present[Unavailable] = true
 		}
 		if app.AcceptedLoss != "" {

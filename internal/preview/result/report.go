@@ -195,6 +195,8 @@ type App struct {
 	IsUncounted bool `json:"-"`
 	// IsAssumed is true for what stands for the unknown apps of its Set, and for a folder that no known Application applies.
 	IsAssumed bool `json:"-"`
+	// IsIgnored is true if preview.ignore covers the Application, and no other app deploys it. Nothing then fails for want of its objects.
+	IsIgnored bool `json:"-"`
 	// IsBesideKnownApps is true for an assumed folder or value file that renders, if known apps read its changed files too. It is
 	// as likely an example as an environment, so it does not fail --fail-on not-compared.
 	IsBesideKnownApps bool `json:"-"`

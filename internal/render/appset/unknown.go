@@ -23,6 +23,9 @@ const (
 	UnknownValue = "unknown-value"
 )
 
+// unknownServer is the address of the unknown cluster. It is a URL, because a chart's schema can demand one.
+const unknownServer = "https://" + UnknownCluster
+
 // UnknownPart matches those words.
 var UnknownPart = regexp.MustCompile(UnknownCluster + "|" + UnknownValue)
 
@@ -67,15 +70,23 @@ func generateUnknown(ctx context.Context, version argoversion.Version, set objec
 			a, err := g.application(template, g.withUnknown(params), kubefields.NestedString(set, "metadata", "namespace"))
 			switch isMerged := params[mayBeMerged] != nil; {
 			case err == nil && isMerged:
-				merged = append(merged, a.Object())
+				merged = append(merged, withClusterName(a.Object()))
 			case err == nil:
-				apps = append(apps, a.Object())
+				apps = append(apps, withClusterName(a.Object()))
 			case !isMerged:
 				apps = append(apps, withoutActions(template))
 			}
 		}
 	}
 	return apps, merged
+}
+
+// withClusterName gives the unknown cluster one name in each destination, whether the set has used its name or its address.
+func withClusterName(app object) object {
+	if kubefields.NestedString(app, "spec", "destination", "server") != unknownServer {
+		return app
+	}
+	return values.Merge(app, object{"spec": object{"destination": object{"server": UnknownCluster}}})
 }
 
 var (
@@ -103,7 +114,7 @@ func (g *generation) unknownCluster(selector metav1.LabelSelector) object {
 	}
 	maps.Copy(metadata["labels"], selector.MatchLabels)
 	return g.clusterParameters(argocd.Cluster{
-		Name: UnknownCluster, Server: UnknownCluster, Project: UnknownValue, Labels: metadata["labels"], Annotations: metadata["annotations"],
+		Name: UnknownCluster, Server: unknownServer, Project: UnknownValue, Labels: metadata["labels"], Annotations: metadata["annotations"],
 	})
 }
 
