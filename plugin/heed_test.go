@@ -35,7 +35,7 @@ var (
 	wholeCommand   = regexp.MustCompile(`(?:^|: |^run |with )((?:kubectl|git) .*?)(?:; or .*|, [a-z]+ .*| to (?:keep|create) .*| \(in CI.*)?$`)
 	firstCommand   = regexp.MustCompile(`run (git .*?)(?:,? and then |(?:, review the changes)? and retry)`)
 	addedFlags     = regexp.MustCompile(`\b(?:with|add|pass|use) (--[\w-]+(?:=\S+| --[\w-]+)*(?: \S+$| \S+=\S+)?)`)
-	swappedFlag    = regexp.MustCompile(`with (--[\w-]+(?: --[\w-]+)*) in place of (--[\w-]+)`)
+	swappedFlag    = regexp.MustCompile(`with (--\S+(?: --\S+)*) in place of (--[\w-]+)`)
 	droppedFlag    = regexp.MustCompile(`same command without (--[\w-]+)`)
 	sameCommand    = regexp.MustCompile(`same command again| and retry`)
 )

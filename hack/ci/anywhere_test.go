@@ -7,6 +7,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -151,9 +152,10 @@ func TestActionAcceptsALossThatIsMeant(t *testing.T) {
 	run := func(pr pullRequest, passes bool) string {
 		return newJob(m, startAPI(t), pr, files{"args": flag}).ends(passes).summary
 	}
-	contains(t, run(pr, false), "dataLoss")
+	printed := regexp.MustCompile(`preview: \{dataLoss: .*`).FindString(run(pr, false))
 
-	accepting := files{".apl.yaml": snippet(t, "preview:")}
+	// A reader copies the line from the page, which shows no backslashes, and gives it a reason.
+	accepting := files{".apl.yaml": strings.NewReplacer(`\`, "", "...", "The orders have moved.").Replace(printed) + "\n"}
 	maps.Copy(accepting, removal)
 	contains(t, run(m.propose(pr.repo, accepting), true), "with its data", "The orders have moved")
 

@@ -129,7 +129,9 @@ func TestActionOnGitea(t *testing.T) {
 	g.as("example", "POST", strings.TrimSuffix(issues, "/"), files{"title": "Another issue"})
 	first := r.propose("change", files{"env/prod.yaml": "moto: one\nmotto: zero\n"})
 	run := func(commit string) []comment {
-		r.job(commit).ends(true)
+		j := r.job(commit)
+		j.inputs = files{"fail-on": "data-loss"} // The default would block the misspelt keys.
+		j.ends(true)
 		return r.ownComments(2)
 	}
 

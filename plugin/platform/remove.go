@@ -108,7 +108,11 @@ func (o *removeOptions) run(ctx context.Context, args []string) error {
 	if asks && err == nil && len(plan.Left) == 0 && !changed {
 		r = &report.Report{} // the plan was printed before the prompt
 	}
-	return o.Finish(r, plan, errors.Is(err, remove.ErrRefused), o.outcome(ctx, plan, err))
+	ending := o.outcome(ctx, plan, err)
+	if o.Dry() && err == nil {
+		ending = o.Foretell(ending, d)
+	}
+	return o.Finish(r, plan, errors.Is(err, remove.ErrRefused), ending)
 }
 
 // readRepo opens the values repo, and reads the gates: the settings that determine whether an app is enabled.
