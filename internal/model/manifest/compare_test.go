@@ -254,6 +254,12 @@ func TestBreaking(t *testing.T) {
 		return text("apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: {name: widgets.acme.test}\nspec: {group: acme.test, versions: [" + versions + "]}\n")
 	}
 	const v1 = "{name: v1, served: true, storage: true}"
+	for old, want := range map[string]string{"deprecated: true": "", "deprecated: false": "version v0 is no longer served"} {
+		got, err := manifest.Compare(crd(v1+", {name: v0, served: true, storage: false, "+old+"}"), crd(v1))
+		if err != nil || len(got) == 0 || got[0].Breaking != want {
+			t.Errorf("with %s, got %v and %v, want %q", old, got, err, want)
+		}
+	}
 	for name, tc := range map[string]struct {
 		after []manifest.Text
 		want  string

@@ -25,7 +25,7 @@ func crdRemoval(o object) string {
 }
 
 // Breaking describes the changes to a CustomResourceDefinition that break clients or existing objects: a version that
-// is no longer served, a new storage version, or a changed immutable field. It returns "" if there are none, and for
+// goes without notice, a new storage version, or a changed immutable field. It returns "" if there are none, and for
 // other kinds.
 func Breaking(id ID, before, after map[string]any) string {
 	if !isCRD(id) {
@@ -35,7 +35,7 @@ func Breaking(id ID, before, after map[string]any) string {
 	servedAfter, storedAfter := versions(after)
 	var out []string
 	for _, name := range servedBefore {
-		if !slices.Contains(servedAfter, name) {
+		if !slices.Contains(servedAfter, name) && !isRetired(before, name) {
 			out = append(out, "version "+name+" is no longer served")
 		}
 	}
@@ -49,6 +49,14 @@ func Breaking(id ID, before, after map[string]any) string {
 		}
 	}
 	return strings.Join(out, ", ")
+}
+
+// isRetired reports whether a CustomResourceDefinition has announced the end of a version, and stores nothing in it.
+func isRetired(tree map[string]any, name string) bool {
+	return slices.ContainsFunc(kubefields.Nested[[]any](tree, "spec", "versions"), func(version any) bool {
+		isNamed := kubefields.Nested[string](version, "name") == name
+		return isNamed && kubefields.Nested[bool](version, "deprecated") && !kubefields.Nested[bool](version, "storage")
+	})
 }
 
 // versions returns the served versions and the storage version of a CustomResourceDefinition.

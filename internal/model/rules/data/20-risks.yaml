@@ -90,7 +90,8 @@ rules:
   class: harm
   meaning: a CRD change breaks its stored resources
   cause: >-
-    A CustomResourceDefinition loses a served version, or changes its storage version or its scope.
+    A CustomResourceDefinition loses a served version, or changes its storage version or its scope. A version that was marked
+    as deprecated, and was not the storage version, may go.
   fix: >-
     Migrate the stored resources first.
   example: |-
