@@ -183,6 +183,9 @@ func (c *converter) tree(n *yaml.Node, depth int) any {
 	case yaml.AliasNode:
 		return c.tree(n.Alias, depth+1)
 	case yaml.SequenceNode:
+		if n.Tag == "!Find" { // A blueprint of authentik refers to another object in this way.
+			return nil
+		}
 		list := make([]any, len(n.Content))
 		for i, item := range n.Content {
 			list[i] = c.tree(item, depth+1)

@@ -19,7 +19,7 @@ var (
 		`\{\$` + variableName + `\}|` + // Caddy
 		`\$ENV\{` + variableName + `\}|\$ENV::` + variableName + `|` + // Perl and OpenSSL
 		`%env\((\w+:)*` + variableName + `\)%|` + // Symfony
-		`!(secret|env_var|env|ENV) +` + variableName + `|` + // the YAML tags of Home Assistant and others
+		`!(secret|env_var|env|Env|ENV) +` + variableName + `|` + // the YAML tags of Home Assistant, authentik and others
 		`process\.env\.` + variableName + `|` + environmentCall + `|<%=? *` + environmentCall + ` *-?%>)$`)
 	// credentialForm matches the ((db.password)) of Concourse and BOSH.
 	credentialForm = lazy(`^\(\( *[A-Za-z/][\w./:-]* *\)\)$`)

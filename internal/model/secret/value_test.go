@@ -45,6 +45,8 @@ func TestTagsThatNameVariables(t *testing.T) {
 a: |
   db:
     password: !secret db_password
+    client_secret: !Env CLIENT_SECRET
+    signing_key: !Find [crypto.keypair, [name, site2]]
 b: |
   db:
     password: !!str db_password
