@@ -62,18 +62,43 @@ func (r *Repo) withWriter(do func(*writer) error) error {
 		}
 		return nil
 	}
+	if failed := w.restore(); failed != nil {
+		return errors.Join(err, failed)
+	}
+	return err
+}
+
+// restore gives the written files their old content, and then removes the new files. A full disk can keep a file from being restored.
+// The new files then stay, because that file can name them, as a kustomization names a patch. That is the state after a killed run.
+func (w *writer) restore() (err error) {
+	isNew := func(t target) bool { return t.old.Delete }
 	for _, t := range slices.Backward(w.written) {
-		now, _, failed := r.read(folders{}, t.Path)
-		if failed == nil && !w.hooked && !now.equal(t.Change) {
-			failed = fmt.Errorf("%w by another process", ErrChanged)
-		} else if failed == nil {
-			failed = w.put(t.old, t.perm())
+		if !isNew(t) {
+			err = errors.Join(err, w.restoreFile(t))
 		}
-		if failed != nil {
-			err = errors.Join(err, fmt.Errorf("restore %q: %w", t.Path, failed))
+	}
+	if err != nil && !errors.Is(err, ErrChanged) {
+		return fmt.Errorf("%w; fix the cause, and run the same command again to complete it", err)
+	}
+	for _, t := range slices.Backward(w.written) {
+		if isNew(t) {
+			err = errors.Join(err, w.restoreFile(t))
 		}
 	}
 	return err
+}
+
+func (w *writer) restoreFile(t target) error {
+	now, _, err := w.repo.read(folders{}, t.Path)
+	if err == nil && !w.hooked && !now.equal(t.Change) {
+		err = fmt.Errorf("%w by another process", ErrChanged)
+	} else if err == nil {
+		err = w.put(t.old, t.perm())
+	}
+	if err != nil {
+		return fmt.Errorf("restore %q: %w", t.Path, err)
+	}
+	return nil
 }
 
 func (t target) perm() fs.FileMode {

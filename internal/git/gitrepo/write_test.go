@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"syscall"
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
@@ -149,6 +150,25 @@ func TestUndoKeepsOthersFiles(t *testing.T) {
 	}
 	wantError(t, "the step fails", r.Write(context.Background(), changes(map[string]string{"a/ours": "2", "b": "2"})), ErrChanged)
 	diff(t, "only theirs is left", map[string]string{".": "drwxr-xr-x", "a": "drwxr-xr-x", "a/theirs": "-rw-r--r-- 1"}, tree(t, repo.Dir))
+}
+
+// If a file cannot be restored, as on a full disk, the new file that it names stays too. A second run completes the write.
+func TestUndoKeepsNewFileThatIsNamed(t *testing.T) {
+	repo := gittest.NewWith(t, map[string]string{"kustomization": "old"})
+	r := openTest(t, repo)
+	files := map[string]string{"a-patch": "1", "kustomization": "names a-patch", "last": "1"}
+	isFull := false
+	r.step = func(name string) error {
+		isFull = isFull || name == "place last"
+		if isFull {
+			return syscall.ENOSPC
+		}
+		return nil
+	}
+	wantError(t, "the disk is full", r.Write(t.Context(), changes(files)), syscall.ENOSPC)
+	diff(t, "the patch stays", "1", repo.Read(t, "a-patch"))
+	save(t, openTest(t, repo), files)
+	diff(t, "all is committed", "", repo.Git(t, "status", "--porcelain"))
 }
 
 // A large plan is written in parallel batches, all of which are restored if one fails.
