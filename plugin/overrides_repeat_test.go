@@ -67,7 +67,7 @@ func testRepeatedEdits(t *testing.T, site *editSite, skipped *regexp.Regexp) {
 	failures := map[string]struct{ hook, script, flags string }{
 		"a kill before the commit": {hook: "values/.git/hooks/pre-commit", script: kill},
 		"a kill after the commit":  {hook: "values/.git/hooks/post-commit", script: kill},
-		"a rejected push":          {hook: "origin.git/hooks/pre-receive", script: `rm "$0"; exit 1`},
+		"a rejected push":          {hook: "origin.git/hooks/pre-receive", script: rejectOnce},
 		"a wait that times out":    {flags: " --wait --timeout 1ms"},
 	}
 	for _, line := range []string{
@@ -76,6 +76,7 @@ func testRepeatedEdits(t *testing.T, site *editSite, skipped *regexp.Regexp) {
 		"values web --remove resources.limits.cpu",
 		"values web --rename replicaz=replicas",
 		"set resources deployment/web --limits=cpu=0",
+		"patch deployment/web --type json -p '[{op: remove, path: /spec/template/spec/containers/0/args/0}]'",
 		"edit deployment/web",
 		"edit web --path replicas",
 		"undo",
@@ -135,7 +136,7 @@ func (s *editSite) repeatAfterColleague(line string, good *editSite) {
 	first.mustType(colleague)
 	wantCode, _ := first.typeLine(command)
 
-	s.addHook("origin.git/hooks/pre-receive", `rm "$0"; exit 1`)
+	s.addHook("origin.git/hooks/pre-receive", rejectOnce)
 	s.typeLine(command)
 	s.mustType(colleague)
 	code, report := s.typeLine(command)

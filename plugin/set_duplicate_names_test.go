@@ -46,7 +46,7 @@ func TestEditBesideADuplicateName(t *testing.T) {
 		"the folder of one duplicate": {nil, "blue", 0, "^Warning.*it generates mail twice", "blue/kustomization.yaml"},
 		"an app that has that folder": {known("blue"), "own", 0, "^Warning.*it generates mail twice", "blue/kustomization.yaml"},
 		"the folder of both is shared": {
-			previewtest.Join(known("blue"), fleetOfFolders("mail=blue", "mail=blue")), "own", 0, "^OK", "apps/own.yaml",
+			previewtest.Join(known("blue"), fleetOfFolders("mail=blue", "mail=blue")), "own", 1, "^Refused.*--file blue/kustomization.yaml", "",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -1,7 +1,6 @@
 package plugin_test
 
 import (
-	"cmp"
 	"encoding/json"
 	"os"
 	"os/exec"
@@ -51,10 +50,7 @@ func repeatedEdits() []repeatedEdit {
 // The same holds for a promotion from another environment.
 // HIDDEN_SEEDS is the number of repositories, and JUDGE_PLUGIN another build of the plugin.
 func TestSetLeavesOtherEnvironmentsAlone(t *testing.T) {
-	seeds := fixture.Must(strconv.Atoi(cmp.Or(os.Getenv("HIDDEN_SEEDS"), "55")))
-	if part.IsQuick() {
-		seeds = layoutKinds
-	}
+	seeds := drawnSeeds(55, layoutKinds)
 	type count struct{ tried, written int }
 	var ofOverlays, ofCharts, promotions count
 	for seed := range seeds {

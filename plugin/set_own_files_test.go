@@ -46,8 +46,18 @@ func TestEditGoesToOwnFiles(t *testing.T) {
 			files: with(overlays, files{overlay: "resources: [base]\n"}), links: files{"staging/base": "../base"}, want: "^OK", changed: overlay,
 		},
 		"nor a base below the path": {
-			files: files{"staging/base/web.yaml": plainWeb, "staging/base/kustomization.yaml": "resources: [web.yaml]\n", overlay: "resources: [base]\n"},
-			want:  "^OK.*overrides staging/base/web.yaml:6", changed: overlay,
+			files: files{
+				"site/base/web.yaml": plainWeb, "site/base/kustomization.yaml": "resources: [web.yaml]\n", "site/kustomization.yaml": "resources: [base]\n",
+				"staging.yaml": teamApplication("staging", folderSource("site")),
+			},
+			want: "^OK.*overrides site/base/web.yaml:6", changed: "site/kustomization.yaml",
+		},
+		"nor a common file in a part of a folder": {
+			files: files{
+				"all/web.yaml": plainWeb, "all/prod.yaml": previewtest.ConfigMap("a", "a"),
+				"staging.yaml": teamApplication("staging", folderSource("all, directory: {exclude: prod.yaml}")),
+			},
+			want: "^Refused.*file-not-own.*--file all/web.yaml",
 		},
 		"a second source whose path is for no environment": {
 			files: files{"all/web.yaml": plainWeb, "staging/a.yaml": previewtest.ConfigMap("a", "a"), "staging.yaml": teamApplication("staging", folderSource("all"), folderSource("staging"))},
@@ -120,7 +130,7 @@ func TestEditGoesToOwnFiles(t *testing.T) {
 			fixture.Same(t, "the changed files", strings.TrimSpace(gittest.Repo{Dir: r.dir}.Git(t, "diff", "--name-only")), tc.changed)
 			listed := list.Items[0]
 			if listed.EditFolder != "" {
-				fixture.Same(t, "the file in the folder that get names", tc.changed, overlay)
+				fixture.Same(t, "the file in the folder that get names", tc.changed, listed.EditFolder+"/kustomization.yaml")
 			} else if tc.changed != "staging.yaml" { // get names no Application for an app without a chart.
 				fixture.Same(t, "the file that get names", listed.EditFile, tc.changed)
 			}

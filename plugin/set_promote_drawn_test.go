@@ -1,10 +1,8 @@
 package plugin_test
 
 import (
-	"cmp"
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -85,7 +83,8 @@ func tagsAllowedFor(target drawnContainer, staging []drawnContainer) []string {
 	}
 	hasOtherTag := func(c drawnContainer) bool { return c.tag != ofProgram[0].tag }
 	mayGiveTag := func(c drawnContainer) bool {
-		return !c.runsOnce() || (target.runsOnce() && target.kind != "StatefulSet")
+		mayKeepData := c.kind == "StatefulSet" || target.kind == "StatefulSet"
+		return !mayKeepData && (!c.runsOnce() || target.runsOnce())
 	}
 	if slices.ContainsFunc(ofProgram, hasOtherTag) || !slices.ContainsFunc(ofProgram, mayGiveTag) {
 		return []string{target.tag}
@@ -96,10 +95,7 @@ func tagsAllowedFor(target drawnContainer, staging []drawnContainer) []string {
 // No container gets the tag of another image, or of another workload's. A promotion is whole, or it writes nothing.
 // HIDDEN_SEEDS is the number of repositories, and JUDGE_PLUGIN another build of the plugin.
 func TestPromotionOfDrawnApps(t *testing.T) {
-	seeds := fixture.Must(strconv.Atoi(cmp.Or(os.Getenv("HIDDEN_SEEDS"), "40")))
-	if part.IsQuick() {
-		seeds = 5
-	}
+	seeds := drawnSeeds(40, 5)
 	written := 0
 	for seed := range seeds {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {

@@ -37,8 +37,16 @@ func (c *description) addUnreadKeys(found []finding.Finding, layers []rendered.L
 		f.App = c.Name
 		f.Path = ""
 		c.place(&f, layers, at)
-		c.unreadKeys = append(c.unreadKeys, f)
+		if !c.isRegeneratedFrom(f.File) {
+			c.unreadKeys = append(c.unreadKeys, f)
+		}
 	}
+}
+
+// isRegeneratedFrom reports whether the app's set reads a file, and now generates another Application. A new key of that file can have
+// its effect through the set's template.
+func (c *description) isRegeneratedFrom(file string) bool {
+	return slices.Contains(c.After.GeneratedFrom(), file) && !values.Equal(c.Before.Tree, c.After.Tree)
 }
 
 // reportUnreadKeys warns about the new keys that no app reads. Several charts can share a value file.

@@ -61,6 +61,8 @@ func (s *loading) loadDirectory() {
 			s.Folders = append(s.Folders, name)
 		case takes(strings.TrimPrefix(name, s.checkout.Dir+"/")):
 			d.files = append(d.files, s.readManifest(name)...)
+		case manifestName.MatchString(name):
+			s.Skipped = append(s.Skipped, name)
 		}
 		return nil
 	}))

@@ -123,6 +123,8 @@ type Source struct {
 	// Folders holds the folders whose manifests the source applies, and Manifests the files that it takes from them.
 	Folders   []string
 	Manifests []File
+	// Skipped holds the YAML, JSON and Jsonnet files of those folders that directory.include or directory.exclude leaves out.
+	Skipped []string
 	// HasJsonnet is true if those folders also have Jsonnet files, whose objects are not among the Manifests.
 	HasJsonnet bool
 	// TakesArguments is true if one of those files is a function.

@@ -178,7 +178,7 @@ func (o *editOptions) unfinishedApps(ctx context.Context) []string {
 	if !o.Push {
 		return nil
 	}
-	apps := appedit.Unfinished(o.head(), o.identity)
+	apps := appedit.Unfinished(ctx, o.head(), o.identity)
 	if apps == nil && appedit.HasUnpushed(ctx, o.head(), o.opened.Files) {
 		return o.opened.Names
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/objectpatch"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
@@ -61,6 +62,7 @@ func (o *patchOptions) run(ctx context.Context, args []string) error {
 		return err
 	}
 	defer repo.Close()
+	o.identity = phrase.JSON([]any{"patch", name, o.objectNamespace(), o.argo.apps, repo.File, patch.Digest()})
 	request := objects.PatchRequest{EditRequest: o.editRequest(), Object: name, Namespace: o.objectNamespace(), Patch: patch, KeepGoing: o.keepGoing}
 	edits, err := objects.Patch(ctx, repo, request)
 	if err != nil {

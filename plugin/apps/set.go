@@ -9,9 +9,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
@@ -144,11 +146,15 @@ func (o *setOptions) run(ctx context.Context, args []string) error {
 		return err
 	}
 	defer repo.Close()
+	o.identity = phrase.JSON([]any{"set", o.subcommand.Name, args, o.flags, o.all, o.objectNamespace(), o.argo.apps, repo.File})
 	request := objects.SetRequest{
 		EditRequest: o.editRequest(), Subcommand: o.subcommand, Change: change, Targets: names, Namespace: o.objectNamespace(), KeepGoing: o.keepGoing,
 	}
 	request.From = o.flags.From
 	if strings.Contains(request.From, "@") && !repo.Whole().IsApp(request.From) {
+		if apps := appedit.Unfinished(ctx, repo.Head, o.identity); apps != nil { // That run's commit has moved a revision such as HEAD~1.
+			return o.finishEarlier(ctx, apps)
+		}
 		found, err := o.withoutWarnings().findApps(ctx, request.From) // Opening the repo has printed the same warnings.
 		if err != nil {
 			return err

@@ -220,7 +220,7 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 		return o.searchKeys(ctx, repo, ideschema.Query{Apps: apps, Names: names, Text: o.search, Below: path})
 	case o.edits():
 		o.identity = fmt.Sprint("values", names, request) + repo.File + strings.Join(o.argo.apps, " ")
-		return o.override(ctx, repo, apps, request)
+		return o.override(ctx, repo, names, apps, request)
 	}
 	selected := appedit.ValuesRequest{App: apps[0], Path: path, Origin: o.layer}
 	switch {
@@ -232,17 +232,17 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 	return o.show(ctx, repo, selected)
 }
 
-// override shows an edit of custom files and its effect, and writes it with --write.
-func (o *valuesOptions) override(ctx context.Context, repo appedit.Repo, apps []string, edit valuesedit.Request) error {
+// override shows an edit of custom files and its effect, and writes it with --write. The names are those that mean the apps.
+func (o *valuesOptions) override(ctx context.Context, repo appedit.Repo, names, apps []string, edit valuesedit.Request) error {
 	cli.TuneGCForSmallHeap(o.Env)
 	o.Streams.Busy(ctx, "checking the edit")
 	request := o.editRequest()
 	request.Request = edit
+	request.Asked = appedit.AskedOfApps(names)
 	edits, err := appedit.EditApps(ctx, repo, apps, request)
 	if err != nil {
 		return err
 	}
-	o.isFinishing = edits.FinishesEarlier
 	return o.finishEdit(ctx, edits)
 }
 

@@ -31,7 +31,6 @@ func (o *valuesOptions) finishEarlier(ctx context.Context, apps []string) error 
 	if err != nil {
 		return err
 	}
-	o.isFinishing = true
 	return o.finishEdit(ctx, edits)
 }
 

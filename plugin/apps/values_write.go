@@ -56,6 +56,7 @@ func (o *valuesOptions) editRequest() appedit.EditRequest {
 
 // finishEdit reports a checked edit, and writes it with --write.
 func (o *valuesOptions) finishEdit(ctx context.Context, edits *appedit.Edits) error {
+	o.isFinishing = o.isFinishing || edits.FinishesEarlier
 	o.adviseOnFlags(edits)
 	o.adviseOnTemplate(edits)
 	r := o.editReport(edits)

@@ -32,6 +32,8 @@ type Tree struct {
 	Links map[string]string
 
 	root *os.Root
+	// files is what Files and Read look at.
+	files fs.FS
 }
 
 // Open opens a folder. It does not check that the folder is a values repo.
@@ -40,7 +42,12 @@ func Open(dir string) (*Tree, error) {
 	if err != nil {
 		return nil, fmt.Errorf("--repo %s: %w", dir, WithoutPath(err))
 	}
-	return &Tree{Dir: dir, root: root, Links: map[string]string{}}, nil
+	return &Tree{Dir: dir, root: root, files: root.FS(), Links: map[string]string{}}, nil
+}
+
+// WithFiles returns a tree that lists and reads other files of the same repository, such as those of a commit. Do not close it.
+func (t *Tree) WithFiles(files fs.FS) *Tree {
+	return &Tree{Dir: t.Dir, root: t.root, files: files, Links: map[string]string{}}
 }
 
 // Close closes the folder. Nothing was written, so an error does not matter.
@@ -57,7 +64,7 @@ func (t *Tree) Files(ctx context.Context) ([]check.File, error) {
 		target := t.follow(path, entry)
 		switch {
 		case target != nil && target.IsDir():
-			return fs.WalkDir(t.root.FS(), path, visit)
+			return fs.WalkDir(t.files, path, visit)
 		case entry.IsDir():
 			return ctx.Err()
 		case len(files) == maxTreeFiles:
@@ -67,7 +74,7 @@ func (t *Tree) Files(ctx context.Context) ([]check.File, error) {
 		files = append(files, check.File{Path: path, Irregular: !regular})
 		return ctx.Err()
 	}
-	if err := fs.WalkDir(t.root.FS(), "env", visit); err != nil {
+	if err := fs.WalkDir(t.files, "env", visit); err != nil {
 		return nil, fmt.Errorf("list the files of %s: %w", t.Dir, err)
 	}
 	slices.SortFunc(files, func(a, b check.File) int { return strings.Compare(a.Path, b.Path) })
@@ -89,11 +96,11 @@ func (t *Tree) Repo(ctx context.Context) (inventory.Repo, error) {
 
 // Read returns the content of a regular file of at most values.MaxSize bytes. It follows links only inside the tree.
 func (t *Tree) Read(path string) ([]byte, error) {
-	f, err := t.root.Open(filepath.FromSlash(path))
+	f, err := t.open(path)
 	if err != nil {
 		return nil, WithoutPath(err)
 	}
-	defer f.Close() //nolint:errcheck // Read only: nothing can be lost
+	defer f.Close()
 	info, err := f.Stat()
 	switch {
 	case err != nil:
@@ -123,6 +130,11 @@ func (t *Tree) ConfigText() ([]byte, error) {
 		return nil, cmp.Or(err, ErrIrregular)
 	}
 	return t.Read(layout.ConfigFile)
+}
+
+// open opens a file. Unlike an fs.FS, it takes a path that is not clean.
+func (t *Tree) open(name string) (fs.File, error) {
+	return t.files.Open(path.Clean(filepath.ToSlash(name)))
 }
 
 // Config reads .apl.yaml, which may be missing.

@@ -31,8 +31,9 @@ type EditRequest struct {
 	Reason string
 	// From is the app whose values the edit copies, or "". The commit message names it.
 	From string
-	// FromApplication is the Application of From. A push that loses a race stops if the remote has changed its images.
-	FromApplication string
+	// Asked evaluates the command again, if its commit is to follow another one than it was made for. It is nil if the edit's effect
+	// says all that the command means.
+	Asked Asked
 	// Mark is a last line for the commit message, or "".
 	Mark string
 	// Command is the same for two runs that ask for the same edit, however they write it. See Unfinished.
@@ -83,7 +84,9 @@ type EditResult struct {
 	lowerFile string
 	// writtenKeys holds the keys that the edit writes to the user's values.
 	writtenKeys []values.Path
-	clauses     []valuesedit.Clause
+	// readBySet holds those of them that have an effect even if the chart does not read them.
+	readBySet []values.Path
+	clauses   []valuesedit.Clause
 	// isValid is true if the edit has passed the checks of its values. Only then are its objects judged.
 	isValid bool
 	// checkFindingCount counts the findings of the checks, which come first in Change. The later findings only describe the edit.
@@ -106,6 +109,8 @@ type placedEdit struct {
 	notes   []string
 	// overrides is empty in a values repo.
 	overrides argoapps.Overrides
+	// readBySet is argoapps.Edit.ReadBySet.
+	readBySet []values.Path
 	// secrets and shown are those of a FileEdit.
 	secrets secret.Texts
 	shown   []string
@@ -148,7 +153,7 @@ func edit(ctx context.Context, before App, request EditRequest, place placer) (*
 	edited := &EditResult{
 		Choices: describeChoices(before, after, applied.Choices), Sets: request.Sets() || len(applied.Set) > 0, Notes: placed.notes,
 		NoPlace: unplaced.describe(after, hidden), before: before, After: after, files: placed.files, Hidden: hidden,
-		writtenKeys: applied.Set, clauses: applied.Clauses, Chosen: applied.Choices,
+		writtenKeys: applied.Set, readBySet: placed.readBySet, clauses: applied.Clauses, Chosen: applied.Choices,
 	}
 	overrides := placed.overrides // A later use of placed would keep the parsed file in memory while check parses it again.
 	if err := edited.check(ctx, request.Request, applied); err != nil {
@@ -280,7 +285,8 @@ func (e *EditResult) reportValues(ctx context.Context, keys []values.Path) (*ori
 	unread := KeysOf(e.withoutEmptied(ctx, UnreadKeys(ctx, e.After.forTrials(), undefined), keys))
 	isRead := func(key origin.Key) bool {
 		hasSamePath := func(other origin.Key) bool { return slices.Equal(key.At, other.At) }
-		return !slices.ContainsFunc(unread, hasSamePath)
+		isReadBySet := slices.ContainsFunc(e.readBySet, func(read values.Path) bool { return read.HasPrefix(key.At) })
+		return isReadBySet || !slices.ContainsFunc(unread, hasSamePath)
 	}
 	report.Unknown = slices.DeleteFunc(report.Unknown, isRead)
 	return report, nil

@@ -1,10 +1,12 @@
 package appedit
 
 import (
+	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 )
@@ -126,9 +128,11 @@ func TestOverrideMessage(t *testing.T) {
 	for name, tc := range map[string]struct {
 		apps    []string
 		clauses []valuesedit.Clause
+		tag     string
 		reason  string
 		want    string
 	}{
+		"a release has its tag":            {clauses: set("image.tag"), tag: "2.4.0", reason: "Fix it", want: "Set image.tag of shop/web to 2.4.0: Fix it"},
 		"a short reason joins the subject": {clauses: set("a", "b"), reason: " More readers\n", want: "Set a, b of shop/web: More readers"},
 		"a reason of two lines does not":   {clauses: set("a"), reason: "One\nTwo", want: "Set a of shop/web\n\nOne\nTwo"},
 		"nor does a long one":              {clauses: set(long), reason: long + " " + long, want: "Set " + long + " of shop/web\n\n" + long + " " + long},
@@ -141,7 +145,22 @@ func TestOverrideMessage(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			fixture.Same(t, "the message", overrideMessage(append([]string{"shop/web"}, tc.apps...), tc.clauses, "", tc.reason), tc.want)
+			fixture.Same(t, "the message", overrideMessage(append([]string{"shop/web"}, tc.apps...), tc.clauses, "", tc.tag, tc.reason), tc.want)
 		})
+	}
+}
+
+func TestNewTagIn(t *testing.T) {
+	digest := "@sha256:" + strings.Repeat("a", 64)
+	for _, tc := range []struct{ path, before, after, want string }{
+		{"containers[0].image", "host:5000/shop:1", "host:5000/shop:2.4.0", "2.4.0"},
+		{"containers[0].image", "shop", "shop:2" + digest, "2"},
+		{"containers[0].image", "shop:2", "shop:2" + digest, "sha256:aaaaaaaaaaaa"},
+		{"containers[0].image", "shop:2", "host:5000/shop:2", ""},
+		{"containers[0].image", "shop:2", "host:5000/shop", ""},
+		{"containers[0].image", "shop:1", "shop:***", ""},
+		{"data.address", "db:1", "db:2", ""},
+	} {
+		fixture.Same(t, tc.after, newTagIn(result.Field{Path: tc.path, Before: strconv.Quote(tc.before), After: strconv.Quote(tc.after)}), tc.want)
 	}
 }

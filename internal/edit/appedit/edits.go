@@ -38,6 +38,8 @@ type Edits struct {
 	texts map[string][]byte
 	// allowsImmutable is EditRequest.AllowImmutable.
 	allowsImmutable bool
+	// hasEarlierCommits is true if the Effect includes earlier commits, which the push publishes too.
+	hasEarlierCommits bool
 }
 
 // UnreadKey is an edited key that an app's chart does not read.
@@ -53,7 +55,7 @@ type UnreadKey struct {
 // for all. If an earlier run of the same command committed the edit but did not finish (see Unfinished), EditApps returns
 // the result of FinishEdit.
 func EditApps(ctx context.Context, repo Repo, names []string, request EditRequest) (*Edits, error) {
-	if unfinished := Unfinished(repo.Head, request.Command); unfinished != nil {
+	if unfinished := Unfinished(ctx, repo.Head, request.Command); unfinished != nil {
 		return FinishEdit(ctx, repo, unfinished, request)
 	}
 	var each []AppEdit
@@ -65,6 +67,9 @@ func EditApps(ctx context.Context, repo Repo, names []string, request EditReques
 
 // FinishEdit checks an edit of some apps that is committed already, so that Override can push it and wait for it.
 func FinishEdit(ctx context.Context, repo Repo, apps []string, request EditRequest) (*Edits, error) {
+	if err := repo.checkRebasedByHand(ctx, request); err != nil {
+		return nil, err
+	}
 	request.Request = valuesedit.Request{Helm: request.Helm}
 	var each []AppEdit
 	for _, name := range apps {
@@ -255,7 +260,7 @@ func (e *Edits) message(request EditRequest) string {
 			clauses.Add(c.Verb, c.Keys...)
 		}
 	}
-	return overrideMessage(e.Changed(), clauses, request.From, request.Reason)
+	return overrideMessage(e.Changed(), clauses, request.From, e.newTag(), request.Reason)
 }
 
 // preview computes how the edit changes the rendered objects, and stores that in e.Effect. It refuses the edit if that
@@ -266,6 +271,7 @@ func (e *Edits) preview(ctx context.Context, repo Repo, request EditRequest) err
 		return err
 	}
 	hasEarlierCommits := base != ""
+	e.hasEarlierCommits = hasEarlierCommits
 	e.Override.repeatsPush = hasEarlierCommits && isUnpushedEdit(ctx, repo.Head, request.Command)
 	hasEffect := e.ChangesValues() || hasEarlierCommits
 	if e.Refused() || !hasEffect {

@@ -146,7 +146,8 @@ func (e *Edits) compare(ctx context.Context, repo Repo, request EditRequest, bas
 	if request.Write.Push {
 		known.Workers = nil // The repo may be closed before the push.
 		e.Override.shown = newShownEffect(report, options, known)
-		e.Override.shown.from = request.FromApplication
+		e.Override.shown.repo = repo
+		e.Override.shown.asked = request.Asked
 	}
 	return report, nil
 }

@@ -1,12 +1,15 @@
 package appedit
 
 import (
+	"bytes"
 	"cmp"
 	"math"
 	"regexp"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -25,14 +28,14 @@ func IsConventional(message string) bool { return conventionalSubject.MatchStrin
 
 // overrideMessage returns the commit message for an edit. The subject names as many keys as fit, and the user's reason
 // if there is room for it. The body has what the subject lacks. A reason in the form of Conventional Commits is the subject.
-// The app that the values come from can be "".
-func overrideMessage(apps []string, clauses []valuesedit.Clause, from, reason string) string {
+// The app that the values come from can be "", and so can the new tag of an image.
+func overrideMessage(apps []string, clauses []valuesedit.Clause, from, tag, reason string) string {
 	target, appList := apps[0], ""
 	if len(apps) > 1 {
 		target = finding.Count(len(apps), "app")
 		appList = strings.Join(apps, "\n")
 	}
-	target = phrase.Join(" from ", target, from)
+	target = phrase.Join(" from ", phrase.Join(" to ", target, tag), from)
 	subject := summarize(clauses, target, math.MaxInt)
 	allKeys := ""
 	if short := shortSummary(clauses, target); len(subject) > subjectWidth && short != subject {
@@ -74,4 +77,56 @@ func summarize(clauses []valuesedit.Clause, target string, most int) string {
 	}
 	text := strings.Join(parts, "; ") + " of " + target
 	return strings.ToUpper(text[:1]) + text[1:]
+}
+
+// newTag returns the tag that the edit gives each image that it changes, or the start of the digest if the tag stays. It returns ""
+// unless there is exactly one. The preview has masked any secret.
+func (e *Edits) newTag() string {
+	if e.Effect == nil {
+		return ""
+	}
+	var tags []string
+	for _, a := range e.Effect.Apps {
+		for _, o := range a.Objects {
+			for _, field := range o.Fields {
+				if tag := newTagIn(field); tag != "" && (!e.hasEarlierCommits || e.writes(tag)) {
+					tags = append(tags, tag)
+				}
+			}
+		}
+	}
+	if len(group.Once(tags)) != 1 {
+		return ""
+	}
+	return tags[0]
+}
+
+// imageVersion matches the JSON of an image, which can be shortened. It captures the tag, and the start of the digest.
+var imageVersion = regexp.MustCompile(`^"[\w./:-]+?(?::(\w[\w.-]*))?(?:@(sha\d+:[0-9a-f]{12})|"$)`)
+
+// newTagIn returns the new tag or digest if a changed field is an image, or else "".
+func newTagIn(field result.Field) string {
+	before, after := imageVersion.FindStringSubmatch(field.Before), imageVersion.FindStringSubmatch(field.After)
+	isImage := strings.HasSuffix(field.Path, ".image") && before != nil && after != nil
+	switch {
+	case !isImage:
+		return ""
+	case after[1] != before[1] && after[1] != "":
+		return after[1]
+	case after[2] != before[2]:
+		return after[2]
+	}
+	return ""
+}
+
+// writes reports whether the edit adds a text to one of its files.
+func (e *Edits) writes(text string) bool {
+	for _, edited := range e.Apps {
+		for _, f := range edited.listed {
+			if bytes.Count(f.after, []byte(text)) > bytes.Count(f.before, []byte(text)) {
+				return true
+			}
+		}
+	}
+	return false
 }

@@ -4,18 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"os"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 )
@@ -27,8 +23,9 @@ type shownEffect struct {
 	byApp map[string]string
 	// isComplete is true if the report has compared the objects of each app that the edit concerns.
 	isComplete bool
-	// from is EditRequest.FromApplication.
-	from    string
+	// asked is EditRequest.Asked. The repo has to be open until the push, unless asked is nil.
+	asked   Asked
+	repo    Repo
 	options source.Options
 	request preview.Request
 }
@@ -63,53 +60,14 @@ type otherEffectError struct {
 
 func (e otherEffectError) Error() string { return "after the remote's new commits, " + e.what }
 
-// checkSource returns an otherEffectError unless the source of a promotion has the same images in a rebased commit as in the commit
-// at which it was read.
-func (s *shownEffect) checkSource(ctx context.Context, read, parent, rebased string) error {
-	if s.from == "" {
-		return nil
+// checkRequest returns an otherEffectError unless the command asks for the same on the remote's newest commit as on the commit for
+// which its edit was made.
+func (s *shownEffect) checkRequest(ctx context.Context, madeFor, remote string) error {
+	why, err := s.repo.whyOtherRequest(ctx, s.asked, madeFor, remote)
+	if err != nil || why == "" {
+		return err
 	}
-	sides, err := source.OpenRebased(ctx, s.options, read, rebased)
-	if err != nil {
-		return fmt.Errorf("read the remote's new commits: %w", err)
-	}
-	defer sides.Close()
-	request, isSame := s.request, false
-	request.Assumed = append(slices.Clip(request.Assumed), s.from)
-	request.FetchFor = []string{s.from}
-	request.Inspect = func(pairs []*graph.Pair) {
-		at := slices.IndexFunc(pairs, func(p *graph.Pair) bool { return p.Name() == s.from && !p.IsSet() })
-		isSame = at >= 0 && hasSameImages(ctx, pairs[at])
-	}
-	if _, err := preview.Run(ctx, sides, request); err != nil {
-		return fmt.Errorf("read %s in the remote's new commits: %w", s.from, err)
-	}
-	if !isSame {
-		return otherEffectError{what: s.from + " has other images than the edit has copied", remote: parent}
-	}
-	return nil
-}
-
-// hasSameImages reports whether an app has the same containers on both sides, with the same images.
-func hasSameImages(ctx context.Context, p *graph.Pair) bool {
-	if p.Before == nil || p.After == nil {
-		return false
-	}
-	if p.SameInput() {
-		return true
-	}
-	var sides [2][]promotion.Container
-	for i, n := range []*graph.Node{p.Before, p.After} {
-		texts, err := n.Objects(ctx)
-		if err != nil {
-			return false
-		}
-		objects, _ := manifest.Objects(texts) // An invalid document has no containers.
-		for _, o := range objects {
-			sides[i] = append(sides[i], promotion.ContainersOf(o)...)
-		}
-	}
-	return slices.Equal(sides[0], sides[1])
+	return otherEffectError{what: why, remote: remote}
 }
 
 // check previews a rebased commit, and returns an otherEffectError unless it has the shown effect.
@@ -123,14 +81,10 @@ func (s *shownEffect) check(ctx context.Context, parent, commit string) error {
 	if err != nil {
 		return fmt.Errorf("check the edit on the remote's new commits: %w", err)
 	}
-	now := effectsByApp(report)
-	differing := maps.Clone(now)
-	maps.Copy(differing, s.byApp)
-	maps.DeleteFunc(differing, func(name, _ string) bool { return now[name] == s.byApp[name] })
-	if len(differing) == 0 {
-		return nil
+	if names := namesThatDiffer(s.byApp, effectsByApp(report)); names != "" {
+		return otherEffectError{what: "the edit has another effect on " + names, remote: parent}
 	}
-	return otherEffectError{what: "the edit has another effect on " + phrase.List(slices.Sorted(maps.Keys(differing)), 3), remote: parent}
+	return nil
 }
 
 // dropIfOtherEffect takes the results of a write. After an otherEffectError, it replaces the commit of this run with the

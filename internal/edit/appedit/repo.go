@@ -54,6 +54,8 @@ type Repo struct {
 
 	// whole is the Source from which Only has chosen, or nil.
 	whole Source
+	// narrowedTo holds the names and patterns by which Only has chosen.
+	narrowedTo []string
 	// editedApps holds the names of all apps of an edit, while that is placed in their layers.
 	editedApps []string
 }
@@ -83,6 +85,7 @@ func (r Repo) Only(names []string) (Repo, error) {
 	r.whole = r.Whole().Source
 	r.Source = r.only(refs)
 	r.IsNarrowed = true
+	r.narrowedTo = names
 	return r, nil
 }
 
@@ -91,6 +94,7 @@ func (r Repo) Whole() Repo {
 	if r.IsNarrowed {
 		r.Source = r.whole
 		r.IsNarrowed = false
+		r.narrowedTo = nil
 	}
 	return r
 }

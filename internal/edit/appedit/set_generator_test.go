@@ -73,7 +73,7 @@ func TestSetInGenerator(t *testing.T) {
 		"a parameter": {old: `"1.9"`, new: `"1.10"`},
 		"two apps in one file": {
 			generator: git, files: files{"envs/all.yaml": "[{env: prod, tag: '1.9'}, {env: test, tag: '1.9'}]\n"},
-			words: "image prod test main=example.test/web:1.10", edited: "envs/all.yaml", old: "1.9", new: "1.10",
+			words: "image prod test main=example.test/web:1.10", file: "envs/all.yaml", edited: "envs/all.yaml", old: "1.9", new: "1.10",
 		},
 		"the value that it has": {words: "image test main=example.test/web:1.9"},
 		"two apps":              {words: "image prod test main=example.test/web:1.10", old: "1.9", new: "1.10"},
@@ -99,13 +99,13 @@ func TestSetInGenerator(t *testing.T) {
 			old:       `"1.9"`, new: `"1.10"`,
 		},
 		"a YAML file with CRLF": {
-			generator: git, files: files{"envs/a.yaml": "env: prod\ntag: '1.9'\n", "envs/b.yaml": "# Kept.\r\nenv: test\r\ntag: '1.9' # Kept.\r\n"},
-			edited: "envs/b.yaml", old: "1.9", new: "1.10",
+			generator: git, files: files{"envs/a.yaml": "env: prod\ntag: '1.9'\n", "envs/test.yaml": "# Kept.\r\nenv: test\r\ntag: '1.9' # Kept.\r\n"},
+			edited: "envs/test.yaml", old: "1.9", new: "1.10",
 		},
 		"a JSON list without goTemplate": {
 			spec: "goTemplate: false", generator: git, name: "{{env}}", source: strings.Replace(images, ".tag", "image.tag", 1),
-			files:  files{"envs/all.json": "[\n\t{\"env\": \"prod\", \"image\": {\"tag\": \"1.9\"}},\n\t{\"image\": {\"tag\": \"1.9\"}, \"env\": \"test\"}\n]\n"},
-			edited: "envs/all.json", old: `"1.9"}, "env`, new: `"1.10"}, "env`,
+			files: files{"envs/all.json": "[\n\t{\"env\": \"prod\", \"image\": {\"tag\": \"1.9\"}},\n\t{\"image\": {\"tag\": \"1.9\"}, \"env\": \"test\"}\n]\n"},
+			file:  "envs/all.json", edited: "envs/all.json", old: `"1.9"}, "env`, new: `"1.10"}, "env`,
 		},
 		"the only overlay of a set": {files: overlay, old: `"1.9"`, new: `"1.10"`},
 		"all apps of an element":    {generator: matrix, name: inRegion, words: "image test-eu test-us main=example.test/web:1.10", old: "1.9", new: "1.10"},
@@ -121,7 +121,8 @@ func TestSetInGenerator(t *testing.T) {
 			generator: "matrix: {generators: [list: {elements: [{env: test, tag: '1.9'}]}, clusters: {}]}", name: "{{.env}}-{{.name}}", source: images,
 			words: "image test-in-cluster main=example.test/web:1.10", wantRefusal: "that git does not show",
 		},
-		"a constant of the template": {source: strings.Replace(parameter, "{{.tag}}", "1.9", 1), wantRefusal: "it is the template"},
+		"a file without the app's marks": {generator: git, files: files{"envs/a.yaml": "env: test\ntag: '1.9'\n"}, wantRefusal: "not the app's own"},
+		"a constant of the template":     {source: strings.Replace(parameter, "{{.tag}}", "1.9", 1), wantRefusal: "it is the template"},
 		"an alias in the template": {
 			generator: "list: {elements: [{env: test, tag: &tag '1.9'}]}", source: strings.Replace(parameter, "'{{.tag}}'", "*tag", 1), wantRefusal: "it is the template",
 		},

@@ -64,6 +64,11 @@ type Source interface {
 	edit(ctx context.Context, r Repo, a App, request EditRequest, files FileEdit, all batch) (*EditResult, error)
 	// try returns an app with the chart and the values that an edit would give it. It checks nothing, and needs no place for the edit.
 	try(ctx context.Context, r Repo, a App, request valuesedit.Request) (App, error)
+	// previewOptions says where a preview finds the repository and the charts.
+	previewOptions(r Repo) source.Options
+	// reopen returns the same kind of source for the files of r.Tree, which are the later ones of sides. It takes over the sides, and
+	// closes them after an error.
+	reopen(ctx context.Context, r Repo, sides *source.Repo) (Source, error)
 	// preview returns how to open the repository for the preview of some edits, and what to ask of that preview.
 	preview(ctx context.Context, r Repo, edits []*EditResult, hasEarlierCommits bool) (source.Options, preview.Request)
 	// isListedAs reports whether an entry of that preview is that of an app.

@@ -136,3 +136,18 @@ func (e *EditResult) isOfArgoApp() bool { return e.before.Argo != nil }
 
 // AreOfPlatform reports whether all edited apps are App Platform's own, which kubectl apl undo knows.
 func (e *Edits) AreOfPlatform() bool { return !slices.ContainsFunc(e.Apps, (*EditResult).isOfArgoApp) }
+
+func (s sourceWithAddOns) previewOptions(r Repo) source.Options { return s.addOns.previewOptions(r) }
+
+func (s sourceWithAddOns) reopen(ctx context.Context, r Repo, sides *source.Repo) (Source, error) {
+	index, err := s.addOns.reopenIndex(ctx, r, sides)
+	if err != nil {
+		return nil, err
+	}
+	files, err := r.Tree.Repo(ctx)
+	if err != nil {
+		index.Close()
+		return nil, err
+	}
+	return NewSourceWithAddOns(files, index), nil
+}

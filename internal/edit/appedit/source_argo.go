@@ -238,6 +238,19 @@ func (s argoSource) preview(ctx context.Context, _ Repo, edits []*EditResult, _ 
 	return s.index.Options, request
 }
 
+func (s argoSource) previewOptions(Repo) source.Options { return s.index.Options }
+
+func (s argoSource) reopen(ctx context.Context, r Repo, sides *source.Repo) (Source, error) {
+	index, err := s.reopenIndex(ctx, r, sides)
+	return NewArgoSource(index), err
+}
+
+func (s argoSource) reopenIndex(ctx context.Context, r Repo, sides *source.Repo) (*argoapps.Index, error) {
+	request := s.index.Request
+	request.Workers = nil // An index ends its workers when it is closed.
+	return argoapps.Open(ctx, argoapps.Input{Repo: sides, Request: request, Read: r.Tree.Read, File: r.File})
+}
+
 // isListedAs tells a set from what stands for its apps, which can have the same name.
 func (argoSource) isListedAs(a App, entry result.App) bool {
 	return entry.Name == a.Argo.Pair.Name() && entry.IsAssumed == a.Argo.Pair.After.IsOnDemand

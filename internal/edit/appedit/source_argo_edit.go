@@ -180,7 +180,7 @@ func (r Repo) placeInStack(ctx context.Context, before App, request valuesedit.R
 	}
 	isAboutCopy := func(f finding.Finding) bool { return f.Rule == valuesedit.RuleCopied } // The notes name the real layers.
 	applied.Findings = after.Locate(slices.DeleteFunc(applied.Findings, isAboutCopy))
-	return placedEdit{after: after, applied: applied, files: files, notes: edited.Notes, overrides: edited.Overrides}, nil
+	return placedEdit{after: after, applied: applied, files: files, notes: edited.Notes, overrides: edited.Overrides, readBySet: edited.ReadBySet}, nil
 }
 
 // withoutPlace returns an edit that changes no file.

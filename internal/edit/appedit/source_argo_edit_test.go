@@ -137,14 +137,13 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 			want:    []string{`shop.json -"other": 1,`, `shop.json -"more": 2`, `shop.json +"size": "new",`, `shop.json +"other": 1`},
 		},
 		"nor one below the value file of an assumed app": {
-			helm: twoOwn, files: files{ownFile: "size: a\n", "values/prod.yaml": "size: b\n"}, request: &valuesedit.Request{Unset: keys("size")}, wantNoPlace: "other apps read it",
+			helm: twoOwn, files: files{ownFile: "size: a\n", "values/prod.yaml": "size: b\n"}, request: &valuesedit.Request{Unset: keys("size")}, wantNoPlace: "not the app's own",
 		},
 		"not an Application that nothing applies, in place of a chart that an example reads": {
 			chart: "shop", files: files{"shop/values-example.yaml": "size: a\n"}, wantNoPlace: "shop/values.yaml sets size, and other apps read it",
 		},
-		"but one that an app applies": {
-			chart: "shop", files: previewtest.Join(applied, files{"shop/values-example.yaml": "size: a\n"}),
-			want: []string{appsFile + " +helm:", appsFile + " +valuesObject:", appsFile + " +size: new"},
+		"nor one that an app applies": {
+			chart: "shop", files: previewtest.Join(applied, files{"shop/values-example.yaml": "size: a\n"}), wantNoPlace: "shop/values.yaml sets size",
 		},
 		"a file after the shared one": {helm: own, files: files{sharedFile: "size: a\n"}, want: []string{ownFile + " +size: new"}},
 		"no file before the shared one": {
@@ -176,11 +175,11 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 		"an optional file is created": {helm: optional + "[/values/shop-new.yaml]\n", want: []string{"values/shop-new.yaml +size: new"}},
 		"but not one for secrets":     {helm: optional + "[/" + ownFile + ", /values/secrets.yaml]\n", want: []string{ownFile + " +size: new"}},
 		"nor one that another app names": {
-			helm: optional + "[/" + ownFile + ", /values/shop-new.yaml]\n", wantNoPlace: "web/values.yaml sets size",
+			helm: optional + "[/" + ownFile + ", /values/shop-new.yaml]\n", want: []string{ownFile + " +size: new"},
 			files: files{"more.yaml": previewtest.App("more", "path: web, helm: {ignoreMissingValueFiles: true, valueFiles: [/values/shop-new.yaml]}")},
 		},
 		"the file of one cluster":      {files: perCluster("/" + ownFile + ", '/{{name}}/shop.yaml'"), want: []string{"in-cluster/shop.yaml +size: new"}},
-		"not that of unknown clusters": {files: perCluster("/" + ownFile), wantNoPlace: "web/values.yaml sets size"},
+		"not that of unknown clusters": {files: perCluster("/" + ownFile), wantNoPlace: "no file of the app's own"},
 		"the valuesFile of helmCharts": {chart: "built", files: built("valuesFile: a.yaml"), want: []string{"built/a.yaml -size: a", "built/a.yaml +size: new"}},
 		"an additional one":            {chart: "built", files: built("additionalValuesFiles: [b.yaml]"), want: []string{"built/b.yaml +size: new"}},
 		"valuesInline": {

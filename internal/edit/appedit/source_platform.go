@@ -30,6 +30,8 @@ type platformSource struct {
 	byName map[string]app.ID
 	// regular holds the result of regularFiles, so that the work tree is listed once for all apps.
 	regular *concurrent.Cache[helmversion.Major, inventory.Repo]
+	// sides has the files if they are those of a commit. It is nil for the work tree.
+	sides *source.Repo
 }
 
 // NewPlatformSource returns the Source of a values repo that has the given files.
@@ -149,4 +151,19 @@ func (platformSource) uncommittedOfAll(ctx context.Context, tree move.WorkTree) 
 	return tree.YAMLFiles(ctx, "env")
 }
 
-func (platformSource) close() {}
+func (platformSource) reopen(ctx context.Context, r Repo, sides *source.Repo) (Source, error) {
+	files, err := r.Tree.Repo(ctx)
+	if err != nil {
+		sides.Close()
+		return nil, err
+	}
+	reopened := newPlatformSource(files)
+	reopened.sides = sides
+	return reopened, nil
+}
+
+func (s platformSource) close() {
+	if s.sides != nil {
+		s.sides.Close()
+	}
+}

@@ -13,9 +13,11 @@ import (
 
 	"github.com/moby/sys/atomicwriter"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
@@ -32,6 +34,40 @@ type unfinishedEdit struct {
 	Files map[string]string `json:"files"`
 	// Apps holds the names of the edited apps. An older note lacks them, and has the overrides.yaml of each among its files.
 	Apps []string `json:"apps,omitempty"`
+	// Parent is the commit for which the edit was made, and Subject the digest of its commit's subject. They identify that commit
+	// after a rebase has merged other lines into its files. An older note lacks them.
+	Parent  string `json:"parent,omitempty"`
+	Subject string `json:"subject,omitempty"`
+}
+
+func digestOfSubject(message string) string {
+	subject, _, _ := strings.Cut(strings.TrimSpace(message), "\n")
+	return digest([]byte(subject))
+}
+
+// commitIn returns the edit's commit, and reports whether that is the last one that changes any of the edit's files.
+func (u unfinishedEdit) commitIn(ctx context.Context, repo *gitrepo.Repo) (filelog.Commit, bool) {
+	log := repo.FileLog()
+	if u.Parent == "" || log == nil {
+		return filelog.Commit{}, false
+	}
+	last, err := log.LastChangeBelow(ctx, log.Head, slices.Sorted(maps.Keys(u.Files))...)
+	if err != nil || len(last.Parents) != 1 || digestOfSubject(last.Message) != u.Subject {
+		return filelog.Commit{}, false
+	}
+	isOlder, err := repo.Contains(ctx, u.Parent, last.ID) // An earlier edit can have the same subject.
+	return last, err == nil && !isOlder
+}
+
+// hasFilesIn reports whether HEAD has the edit's files as the edit has left them.
+func (u unfinishedEdit) hasFilesIn(repo *gitrepo.Repo) bool {
+	for file, want := range u.Files {
+		text, _, err := repo.HeadFile(file)
+		if err != nil || digest(text) != want {
+			return false
+		}
+	}
+	return true
 }
 
 func digest(text []byte) string { return fmt.Sprintf("%x", sha256.Sum256(yamltext.LF(text))) }
@@ -52,14 +88,19 @@ func unfinishedFile(repo *gitrepo.Repo) string {
 // noteUnfinished writes the file unfinishedName for the edit that is about to be committed. It records digests of the
 // command and of the edited files, so that a later run can tell that it repeats a failed command.
 func (r OverrideRequest) noteUnfinished(repo *gitrepo.Repo) error {
-	note := unfinishedEdit{Command: digest([]byte(r.Command)), Files: map[string]string{}}
+	head, err := repo.Head()
+	if err != nil {
+		return err
+	}
+	note := unfinishedEdit{Command: digest([]byte(r.Command)), Files: map[string]string{}, Parent: head.Commit, Subject: digestOfSubject(r.Message)}
 	for _, edited := range r.edits {
 		note.Apps = append(note.Apps, edited.App)
 		for _, f := range edited.files.all() {
 			note.Files[f.path] = digest(f.after)
 		}
 	}
-	if len(note.Files) == 0 { // The run only pushes, so an earlier note still describes the commit.
+	onlyPushes := r.Message == "" && HasFailed(repo, r.Command)
+	if len(note.Files) == 0 || onlyPushes { // An earlier note still describes the commit.
 		return nil
 	}
 	return atomicwriter.WriteFile(unfinishedFile(repo), []byte(phrase.JSON(note)), 0o600)
@@ -76,18 +117,17 @@ func readUnfinished(repo *gitrepo.Repo, command string) (note unfinishedEdit) {
 }
 
 // Unfinished returns the apps that an earlier run of the given command edited and committed before it failed.
-// It returns nil if the edited files have changed in HEAD since. The command is EditRequest.Command.
-func Unfinished(repo *gitrepo.Repo, command string) []string {
+// It returns nil if a later commit has changed the edited files. The command is EditRequest.Command.
+func Unfinished(ctx context.Context, repo *gitrepo.Repo, command string) []string {
 	if repo == nil {
 		return nil
 	}
 	note := readUnfinished(repo, command)
+	if _, isLast := note.commitIn(ctx, repo); !isLast && !note.hasFilesIn(repo) {
+		return nil
+	}
 	apps := note.Apps
-	for file, want := range note.Files {
-		text, _, err := repo.HeadFile(file)
-		if err != nil || digest(text) != want {
-			return nil
-		}
+	for file := range note.Files {
 		if id, isOverridesFile := settings.OverridesOf(file); isOverridesFile {
 			apps = append(apps, id.String())
 		}
@@ -117,8 +157,27 @@ func HasUnpushed(ctx context.Context, repo *gitrepo.Repo, files []string) bool {
 
 // isUnpushedEdit reports whether an earlier run of a command has made one of the commits that the upstream branch lacks.
 func isUnpushedEdit(ctx context.Context, repo *gitrepo.Repo, command string) bool {
-	if Unfinished(repo, command) == nil {
+	if Unfinished(ctx, repo, command) == nil {
 		return false
 	}
 	return HasUnpushed(ctx, repo, slices.Collect(maps.Keys(readUnfinished(repo, command).Files)))
+}
+
+// checkRebasedByHand returns an error if the user has rebased the unpushed commit of a command's earlier run, and the command asks
+// for something else on that commit's new parent.
+func (r Repo) checkRebasedByHand(ctx context.Context, request EditRequest) error {
+	if !isUnpushedEdit(ctx, r.Head, request.Command) {
+		return nil
+	}
+	note := readUnfinished(r.Head, request.Command)
+	own, isFound := note.commitIn(ctx, r.Head)
+	if !isFound || own.Parents[0] == note.Parent {
+		return nil
+	}
+	why, err := r.whyOtherRequest(ctx, request.Asked, note.Parent, own.Parents[0])
+	if err != nil || why == "" {
+		return err
+	}
+	const format = "commit %.10s of an earlier run was rebased, and on its new parent %s; nothing was pushed, so take it back with %s"
+	return finding.Errorf(format, own.ID, why, finding.Command("git revert", fmt.Sprintf("%.10s", own.ID)))
 }

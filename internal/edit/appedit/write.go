@@ -1,6 +1,7 @@
 package appedit
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -106,11 +107,12 @@ func (r OverrideRequest) plan(repo *gitrepo.Repo) (commit.Plan, error) {
 			return commit.Plan{}, err
 		}
 		plan.PushWith = func(ctx context.Context, commit string, inputs []string) (gitrepo.Pushed, error) {
+			madeFor := cmp.Or(commit, head.Commit) + "^" // Only a single commit is rebased.
 			return repo.PushChecked(ctx, commit, inputs, func(parent, rebased string) error {
-				if err := r.shown.checkSource(ctx, head.Commit, parent, rebased); err != nil {
+				if err := r.shown.check(ctx, parent, rebased); err != nil {
 					return err
 				}
-				return r.shown.check(ctx, parent, rebased)
+				return r.shown.checkRequest(ctx, madeFor, parent)
 			})
 		}
 	}

@@ -88,7 +88,7 @@ func TestRepeatedEditAfterAFailedPush(t *testing.T) {
 		t.Fatal("the push has not failed")
 	}
 	fixture.Same(t, "unpushed", HasUnpushed(t.Context(), repo.atHead().Head, []string{customFile}), true)
-	fixture.Same(t, "the unfinished apps of another command", Unfinished(repo.atHead().Head, "another"), nil)
+	fixture.Same(t, "the unfinished apps of another command", Unfinished(t.Context(), repo.atHead().Head, "another"), nil)
 
 	repo.git.Git(t, "remote", "set-url", "origin", remote.Dir)
 	edits, err := run()
@@ -105,7 +105,7 @@ func TestUnfinishedEditOfAnOlderRelease(t *testing.T) {
 	repo := newClone(t, platformFiles("shop/web", "", "limit: 3\n"))
 	const format = `{"command":%q,"files":{%q:%q,%q:%q}}`
 	repo.git.Write(t, ".git/"+unfinishedName, fmt.Sprintf(format, digest([]byte("remove")), customFile, digest([]byte("limit: 3\n")), choicesPath, digest(nil)))
-	fixture.Same(t, "the apps", Unfinished(repo.atHead().Head, "remove"), []string{"shop/web"})
+	fixture.Same(t, "the apps", Unfinished(t.Context(), repo.atHead().Head, "remove"), []string{"shop/web"})
 }
 
 func TestPushedChange(t *testing.T) {

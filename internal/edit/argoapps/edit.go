@@ -3,6 +3,7 @@ package argoapps
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -59,7 +60,9 @@ type Edit struct {
 	// HasFollowers is true if further keys have changed, because they share an anchor or a generator's value with an edited one.
 	HasFollowers bool
 	// Retyped holds the keys that the template of an ApplicationSet makes a number in place of a string, or the reverse.
-	Retyped   []values.Path
+	Retyped []values.Path
+	// ReadBySet holds the edited keys of a value file from which the app's ApplicationSet now generates another Application.
+	ReadBySet []values.Path
 	Overrides Overrides
 }
 
@@ -72,6 +75,7 @@ type editor struct {
 	// generated is the stack with the edits of generators, which are made at once.
 	generated    *Stack
 	retyped      []values.Path
+	readBySet    []values.Path
 	notes        []string
 	hasFollowers bool
 	// sources has an entry for each changed key that a layer sets. The defaults of a chart's own templates do not count.
@@ -133,7 +137,11 @@ func (s *Stack) FileToName(c Change, generator *Place) (file string, hasPlace bo
 	if err == nil && chosen >= 0 {
 		return "", true
 	}
-	places := e.noPlace(c.Key, highest).Nameable()
+	refusal, isRefused := errors.AsType[NoPlaceError](err)
+	if !isRefused {
+		refusal = e.noPlace(c.Key, highest)
+	}
+	places := refusal.Nameable()
 	if len(places) == 0 {
 		return "", false
 	}
@@ -350,9 +358,12 @@ func (e *editor) apply(ctx context.Context) (Edit, error) {
 			return Edit{}, err
 		}
 	}
+	if err := e.followGeneratorFiles(ctx, texts); err != nil {
+		return Edit{}, err
+	}
 	edited, err := e.WithFiles(ctx, texts)
 	overrides := e.scope.overridesOf(e.sources, e.placeIn)
-	return Edit{Stack: edited, Notes: e.notes, HasFollowers: e.hasFollowers, Retyped: e.retyped, Overrides: overrides}, err
+	return Edit{Stack: edited, Notes: e.notes, HasFollowers: e.hasFollowers, Retyped: e.retyped, ReadBySet: e.readBySet, Overrides: overrides}, err
 }
 
 // placeIn returns the place of the first layer that a file has. The file must be that of a layer.

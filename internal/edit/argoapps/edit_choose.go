@@ -11,18 +11,27 @@ import (
 // This file chooses the layer that takes the change of a key.
 
 // choose returns the layer that takes a change, and the highest layer that sets its key. It looks only at the layers before end.
-// Each result can be -1. The error is a NoPlaceError for an Application that would not be deployed.
+// Each result can be -1. The error is a NoPlaceError for a layer that an assumed app reads too, and for an Application that would
+// not be deployed.
 func (e *editor) choose(c Change, end int) (chosen, highest int, err error) {
 	highest = (&Stack{Layers: e.Layers[:end]}).highestThatSets(c.Key)
 	chosen, isDeployed := e.App.choosePlace(e.layerPlaces(), highest, e.scope, func(mayWrite placeFilter) int {
 		return e.chooseAmong(c, highest, end, mayWrite)
 	})
-	if isDeployed {
-		return chosen, highest, nil
-	}
 	refusal := e.noPlace(c.Key, highest)
-	refusal.Places[chosen-max(highest, 0)].Obstacle = isUnapplied
-	return -1, highest, refusal
+	switch {
+	case chosen < 0:
+	case !e.scope.mayWrite(e.Layers[chosen].Place): // Any other place would get a second copy, above the team's own line.
+		refusal.Places = []Place{e.Layers[chosen].Place}
+		if chosen != highest {
+			refusal.Decides = nil
+		}
+		return -1, highest, refusal
+	case !isDeployed:
+		refusal.Places[chosen-max(highest, 0)].Obstacle = isUnapplied
+		return -1, highest, refusal
+	}
+	return chosen, highest, nil
 }
 
 // chooseAmong returns the highest layer that sets the key of a change, if that may be written. Otherwise it returns the best of the

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"math"
 	"slices"
 
@@ -134,6 +135,35 @@ func (s *Stack) GeneratorOf(ctx context.Context, key values.Path) *Place {
 	for _, other := range []any{linesearch.OtherValue(old), fmt.Sprint(old, "1")} { // The template can add a prefix or a suffix.
 		if edit, next := s.findInGenerator(ctx, key, other); next != nil {
 			return new(s.App.placeOfEdit(ctx, edit, Scope{}))
+		}
+	}
+	return nil
+}
+
+// followGeneratorFiles lets other keys follow if an edited value file is also the input of the app's set. It returns a NoPlaceError
+// if the set then changes more than the values of its apps. The texts are those of all edited files.
+func (e *editor) followGeneratorFiles(ctx context.Context, texts map[string][]byte) error {
+	for _, i := range slices.Sorted(maps.Keys(e.changes)) {
+		place := e.Layers[i].Place
+		if !slices.Contains(e.App.GeneratorFiles(), place.File) {
+			continue
+		}
+		set := e.App.Pair.Owner.After
+		regenerated, err := set.Regenerated(ctx, texts)
+		if err != nil {
+			return err
+		}
+		place.Obstacle = e.App.whyMoreThanValues(set, regenerated)
+		if place.Obstacle != "" {
+			return NoPlaceError{Key: e.changes[i][0].Key, Decides: &place, Places: []Place{place}}
+		}
+		before, after := set.Child(e.App.Pair.After.Name), regenerated.Child(e.App.Pair.After.Name)
+		if before == nil || values.Equal(before.Tree, after.Tree) {
+			continue
+		}
+		e.hasFollowers = true
+		for _, c := range e.changes[i] {
+			e.readBySet = append(e.readBySet, c.Key)
 		}
 	}
 	return nil

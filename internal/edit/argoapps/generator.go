@@ -123,7 +123,12 @@ func (a *App) placeOfGenerator(file string) Place {
 		}
 	}
 	place := a.placeWith(file, generatorValue, newReaderList(readers...))
-	place.isOwn = !isInSet || ownsManifest(set, values.PathOf("spec", "template", "spec", "destination"))
+	if isInSet {
+		place.isOwn = ownsManifest(set, values.PathOf("spec", "template", "spec", "destination"))
+	} else {
+		own := a.ownership()
+		place.isOwn = own.name.mark(file).isOwn(own.marks) || a.isGeneratedAloneBy(own.name, file)
+	}
 	place.Obstacle = obstacleOf(a.Pair.After, a.Input, file, true)
 	if !set.After.UpdatesApps() {
 		place.Obstacle = "applicationsSync keeps the ApplicationSet " + set.Name() + " from updating its apps"

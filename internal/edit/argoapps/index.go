@@ -48,6 +48,7 @@ type Index struct {
 	byPair *concurrent.Cache[*graph.Pair, []*App]
 	// readerLists caches the results of readerListOf.
 	readerLists *concurrent.Cache[readFile, readerList]
+	knownWords  func() knownWords
 }
 
 // App is one source of an Application. An Application or a set that yields no source is an App too, which fails to load.
@@ -63,9 +64,9 @@ type App struct {
 	Kustomized []*App
 
 	index *Index
-	// chart and ownValueFiles are nil unless the app is a chart.
-	chart         *render.ChartInput
-	ownValueFiles func() []string
+	// chart is nil unless the app is a chart, and ownership is nil if it has no Input.
+	chart     *render.ChartInput
+	ownership func() ownership
 }
 
 // Input is what Open needs.
@@ -116,6 +117,7 @@ func (x *Index) listKnown() {
 	x.owned = map[*graph.Pair][]*App{}
 	x.byPair = &concurrent.Cache[*graph.Pair, []*App]{}
 	x.readerLists = &concurrent.Cache[readFile, readerList]{}
+	x.knownWords = sync.OnceValue(x.findKnownWords)
 	for _, p := range x.found.Map.Deployed() {
 		if !p.After.Guessed {
 			x.Apps = append(x.Apps, x.appsOf(p)...)
@@ -141,7 +143,7 @@ func (x *Index) appsOf(p *graph.Pair) []*App {
 			return []*App{{Name: p.Name(), Pair: p, index: x}}
 		}
 		for i, name := range p.SourceNames() {
-			a := &App{Name: name, Pair: p, Input: n.Inputs[i], index: x}
+			a := x.newApp(name, p, n.Inputs[i])
 			a.addCharts()
 			apps = append(apps, a)
 		}
@@ -165,18 +167,19 @@ func (a *App) addCharts() {
 	for i, name := range a.Input.ChartNames(a.Name) {
 		switch chart := a.Input.Charts[i]; a.Input.Tool {
 		case render.ToolHelm:
-			a.setChart(chart)
+			a.chart = chart
 		case render.ToolKustomize:
-			entry := &App{Name: name, Pair: a.Pair, Input: a.Input, index: a.index}
-			entry.setChart(chart)
+			entry := a.index.newApp(name, a.Pair, a.Input)
+			entry.chart = chart
 			a.Kustomized = append(a.Kustomized, entry)
 		}
 	}
 }
 
-func (a *App) setChart(chart *render.ChartInput) {
-	a.chart = chart
-	a.ownValueFiles = sync.OnceValue(a.findOwnValueFiles)
+func (x *Index) newApp(name string, p *graph.Pair, in *graph.Input) *App {
+	a := &App{Name: name, Pair: p, Input: in, index: x}
+	a.ownership = sync.OnceValue(a.findOwnership)
+	return a
 }
 
 // IsChart reports whether the app has Helm values: it is a Helm source, or an entry of helmCharts.

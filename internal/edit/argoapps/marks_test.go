@@ -7,12 +7,23 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 )
 
-// marked reads paths with spaces between them. One that has "secrets" in it is encrypted.
+// marked reads paths with spaces between them. One that has "secrets" in it is encrypted, and one that ends in ? is missing.
+// The team calls an environment live.
 func marked(application, paths string) (files []markedPath) {
 	for name := range strings.FieldsSeq(paths) {
-		files = append(files, newMarkedPath(application, name, !strings.Contains(name, "secrets")))
+		file := named(application).mark(strings.TrimSuffix(name, "?"))
+		file.isByTool = strings.Contains(name, "secrets")
+		file.isMissing = strings.HasSuffix(name, "?")
+		files = append(files, file)
 	}
 	return files
+}
+
+func named(application string) appName {
+	if strings.Contains(application, "live") {
+		return appName{name: application, teamWords: []string{"live"}}
+	}
+	return appName{name: application}
 }
 
 func TestOwnValueFiles(t *testing.T) {
@@ -37,6 +48,15 @@ func TestOwnValueFiles(t *testing.T) {
 		{"shop-ams", "clusters/ams/values.yaml services/shop/values.yaml", ""},
 		{"shop", "shop/values.yaml shop/secrets.yaml", "shop/values.yaml"},
 		{"shop", "shop/values.yaml shop/secrets-prod.yaml", "shop/secrets-prod.yaml"},
+
+		{"shop-live", "envs/live/values.yaml regions/eu.yaml", "envs/live/values.yaml"},
+		{"shop-live", "envs/live.yaml services/shop.yaml", "envs/live.yaml"},
+		{"shop", "canary-off.yaml? shop/values.yaml", "shop/values.yaml"},
+		{"shop", "shop/values.yaml local.yaml?", "shop/values.yaml"},
+		{"shop", "shop/values.yaml shop/local.yaml?", "shop/values.yaml shop/local.yaml"},
+		{"shop", "shop/values.yaml shop/values-prod.yaml?", "shop/values-prod.yaml"},
+		{"shop-dev", "envs/dev/shop.yaml overrides/dev/shop.yaml?", "envs/dev/shop.yaml overrides/dev/shop.yaml"},
+		{"shop-dev", "values.yaml dev/a.yaml? dev/b.yaml?", "dev/a.yaml dev/b.yaml"},
 	} {
 		got := ownValueFiles(marked(tc.application, tc.files))
 		fixture.Same(t, tc.application+" with "+tc.files, strings.Join(got, " "), tc.want)
@@ -55,6 +75,29 @@ func TestIsOwnSource(t *testing.T) {
 		{"shop", "policies apps/shop", false},
 	} {
 		paths := marked(tc.application, tc.paths)
-		fixture.Same(t, tc.application+" with "+tc.paths, isOwnSource(paths[0], paths), tc.want)
+		fixture.Same(t, tc.application+" with "+tc.paths, paths[0].isOwn(marksOf(paths)), tc.want)
+	}
+}
+
+func TestOwnsListed(t *testing.T) {
+	for _, tc := range []struct {
+		application, source, folder string
+		want                        bool
+	}{
+		{"shop-staging", "overlays/staging", "overlays/staging/shop", true},
+		{"shop", "clusters/stg/apps", "services/shop/staging", true},
+		{"mail-staging", "mail/staging", "releases/staging", true},
+		{"shop-live", "overlays/live", "releases/live", true},
+		{"shop-staging", "shop", "releases/staging", true},
+		{"shop-staging", "overlays/staging", "base/shop", false},
+		{"shop-staging", "overlays/staging", "overlays/prod", false},
+		{"shop-staging", "overlays/staging", "parts/dev-and-staging", false},
+		{"shop", "apps/shop", "apps/shop/base", false},
+		{"shop", "apps/shop", "envs/prod/shop", false},
+		{"shop", "overlays/prod-eu", "overlays/prod", false},
+		{"shop", "envs/prod/eu", "envs/prod/base", false},
+		{"shop-prod-eu", "clusters/prod/eu", "services/shop/prod", false},
+	} {
+		fixture.Same(t, tc.folder+" for "+tc.application+" in "+tc.source, named(tc.application).ownsListed(tc.folder, tc.source), tc.want)
 	}
 }

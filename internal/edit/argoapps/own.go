@@ -14,43 +14,91 @@ import (
 // This file says which files are an app's own. Git can show that a file is shared, but never that it is not: the Application of
 // production may live elsewhere. So the path of a file is the first test, and the readers on the map are only the second.
 
-// owns reports whether the path of a file makes it the app's own. The app reads the file, or an edit creates it for the app.
-func (a *App) owns(file string) bool {
-	switch {
-	case a.isApplicationFile(file):
-		return ownsManifest(a.Pair, values.PathOf("spec", "destination"))
-	case a.Input.Tool == render.ToolHelm:
-		return slices.Contains(a.ownValueFiles(), file)
-	}
-	// A file has its real path, so none is in a folder that the app reaches through a symbolic link.
-	folder := path.Clean(a.Input.Path)
-	if !isInFolder(file, folder) || !a.ownsFolder() {
-		return false
-	}
-	for dir := path.Dir(file); dir != folder && dir != "."; dir = path.Dir(dir) {
-		if _, isBase := a.Pair.After.Side.Kustomizations().ByFolder[dir]; isBase {
-			return false
+// ownership holds what the paths of an app say about its files.
+type ownership struct {
+	name appName
+	// marks holds those of all folders and existing value files of the Application's sources. For a part of a folder, it also has
+	// those of the selected manifests.
+	marks []string
+	// valueFiles holds the own files of a Helm source.
+	valueFiles []string
+	// isPartOfFolder is true if directory.include or directory.exclude leaves manifests to other apps.
+	isPartOfFolder bool
+}
+
+func (a *App) findOwnership() ownership {
+	own := ownership{name: a.findName()}
+	var paths []markedPath
+	for _, in := range a.Pair.After.Inputs {
+		paths = append(paths, own.name.mark(in.Path))
+		for _, file := range in.ValueFiles {
+			paths = append(paths, own.name.mark(file.Name))
 		}
 	}
-	return true
+	own.isPartOfFolder = slices.ContainsFunc(a.Input.Skipped, a.hasObjectsOfOtherApps)
+	if own.isPartOfFolder {
+		for _, file := range a.Input.Manifests {
+			paths = append(paths, own.name.mark(file.Name))
+		}
+	}
+	own.marks = marksOf(paths)
+	if a.IsChart() && a.Input.Tool == render.ToolHelm {
+		own.valueFiles = a.findOwnValueFiles(own.name)
+	}
+	return own
+}
+
+// hasObjectsOfOtherApps reports whether a file that the app leaves out is a manifest. The app's own Application does not count.
+func (a *App) hasObjectsOfOtherApps(file string) bool {
+	text, _ := a.Pair.After.Side.Tree.ReadFile(file) // A file of another repository takes no edit anyway.
+	return file != a.Pair.After.File && changeset.IsManifest(text)
+}
+
+// owns reports whether the path of a file makes it the app's own. The app reads the file, or an edit creates it for the app.
+func (a *App) owns(file string) bool {
+	if a.isApplicationFile(file) {
+		return ownsManifest(a.Pair, values.PathOf("spec", "destination"))
+	}
+	own := a.ownership()
+	side, source := a.Pair.After.Side, path.Clean(a.Input.Path)
+	switch {
+	case a.Input.Tool == render.ToolHelm:
+		return slices.Contains(own.valueFiles, file)
+	case side.Tree.RealPath(source) != source: // The folder belongs to the app that names it directly.
+		return false
+	case own.isPartOfFolder:
+		return own.name.mark(file).isOwn(own.marks)
+	}
+	listed := a.listedPathOf(file)
+	if listed != source {
+		return a.Input.Tool == render.ToolKustomize && own.name.ownsListed(listed, source)
+	}
+	return len(a.Pair.After.Inputs) == 1 || own.name.mark(source).isOwn(own.marks)
+}
+
+// listedPathOf returns the path that decides whose a file is: the nearest folder above it that is the app's source, or that has a
+// kustomization. It returns the file itself if there is none.
+func (a *App) listedPathOf(file string) string {
+	source := path.Clean(a.Input.Path)
+	for dir := path.Dir(file); ; dir = path.Dir(dir) {
+		_, hasKustomization := a.Pair.After.Side.Kustomizations().ByFolder[dir]
+		switch {
+		case dir == source:
+			return dir
+		case dir == path.Dir(dir):
+			return file
+		case hasKustomization:
+			return dir
+		}
+	}
 }
 
 func isInFolder(file, folder string) bool { return changeset.Paths{folder: true}.Covers(file) }
 
-// ownsFolder reports whether the folder of a source without a chart is the app's own. That of the only source is.
-func (a *App) ownsFolder() bool {
-	n := a.Pair.After
-	if len(n.Inputs) == 1 {
-		return true
-	}
-	var all []markedPath
-	for _, in := range n.Inputs {
-		all = append(all, newMarkedPath(n.Name, in.Path, true))
-		for _, file := range in.ValueFiles {
-			all = append(all, newMarkedPath(n.Name, file.Name, true))
-		}
-	}
-	return isOwnSource(newMarkedPath(n.Name, a.Input.Path, true), all)
+// isGeneratedAloneBy reports whether the path of a git generator's file tells the app from the other apps of its set. Such a file is
+// the app's own, and needs no mark that all those apps have.
+func (a *App) isGeneratedAloneBy(name appName, file string) bool {
+	return name.mark(file).isOwn(a.wordsApartFromSiblings())
 }
 
 // isApplicationFile reports whether a file has the app's Application, and none of its objects.
@@ -82,15 +130,23 @@ func (a *App) valueFiles() []render.Slot {
 }
 
 // findOwnValueFiles returns the own files of a Helm source. The chart's values.yaml takes part only if there is no value file.
-func (a *App) findOwnValueFiles() []string {
+// A value file from which the app's set generates it is own if it passes the test of such a file.
+func (a *App) findOwnValueFiles(name appName) []string {
 	var files []markedPath
-	for _, file := range a.valueFiles() {
-		files = append(files, newMarkedPath(a.Pair.After.Name, file.Name, !a.isWrittenByTool(file)))
+	var generating []string
+	for _, slot := range a.valueFiles() {
+		file := name.mark(slot.Name)
+		file.isByTool = a.isWrittenByTool(slot)
+		file.isMissing = slot.IsMissing
+		files = append(files, file)
+		if slices.Contains(a.GeneratorFiles(), slot.Name) && a.isGeneratedAloneBy(name, slot.Name) {
+			generating = append(generating, slot.Name)
+		}
 	}
 	if files == nil {
-		files = append(files, newMarkedPath(a.Pair.After.Name, a.inWorkTree().DefaultsFile(), true))
+		files = append(files, name.mark(a.inWorkTree().DefaultsFile()))
 	}
-	return ownValueFiles(files)
+	return group.Once(append(ownValueFiles(files), generating...))
 }
 
 // isWrittenByTool reports whether a value file is encrypted or generated. A missing one is if it is named for secrets.

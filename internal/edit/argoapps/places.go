@@ -36,6 +36,9 @@ type Place struct {
 
 	kind    placeKind
 	readers []*App
+	// app names the app whose place this is, and known those of the Apps that are not only assumed.
+	app   string
+	known []string
 	// isOwn is true if the path of the file makes it the app's own, whoever else reads it.
 	isOwn bool
 	// hasOtherKnownReader is true if a reader is neither the app itself nor among the Assumed.
@@ -309,7 +312,7 @@ func (a *App) PlaceForNewKey() (Place, bool) {
 	}
 	places := charts[0].places(charts[0].inWorkTree())
 	chosen, isDeployed := charts[0].choosePlace(places, -1, Scope{}, func(mayWrite placeFilter) int { return placeForNewKey(places, mayWrite) })
-	if chosen < 0 || !isDeployed {
+	if chosen < 0 || !isDeployed || !(Scope{}).mayWrite(places[chosen]) {
 		return Place{}, false
 	}
 	return places[chosen], true
@@ -327,7 +330,7 @@ func (a *App) OwnFiles() (files []string) {
 	return group.Once(files)
 }
 
-// choosePlace returns the index of the best place that a function chooses among those that may be written, or -1. It reports false if
+// choosePlace returns the result of Scope.firstChoice. It reports false if
 // that is an Application which must not take the edit, because no known app applies it. The place with the index setter sets
 // the key already, so the team applies it somehow.
 func (a *App) choosePlace(places []Place, setter int, scope Scope, choose func(placeFilter) int) (chosen int, isDeployed bool) {

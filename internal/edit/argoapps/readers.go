@@ -19,6 +19,8 @@ type readerList struct {
 	// distinct holds the first app of each name, and names holds those names.
 	distinct []*App
 	names    []string
+	// known holds the names of those that are not only assumed.
+	known []string
 }
 
 func newReaderList(apps ...*App) readerList {
@@ -26,6 +28,9 @@ func newReaderList(apps ...*App) readerList {
 	for _, same := range group.By(apps, func(a *App) string { return a.Name }) {
 		list.distinct = append(list.distinct, same[0])
 		list.names = append(list.names, same[0].Name)
+		if !same[0].IsAssumed() {
+			list.known = append(list.known, same[0].Name)
+		}
 	}
 	list.names = slices.Clip(list.names)
 	return list
@@ -101,7 +106,7 @@ func (a *App) readersOfValues(file string) readerList {
 		return readers
 	}
 	lacksSource := func(reader *App) bool { return reader.IsAssumed() && reader.Input == nil }
-	for _, own := range a.ownValueFiles() {
+	for _, own := range a.ownership().valueFiles {
 		readers = readers.with(group.Where(a.index.ReadersOf(own), lacksSource))
 	}
 	return readers
@@ -109,7 +114,7 @@ func (a *App) readersOfValues(file string) readerList {
 
 // placeWith returns a place of the app that some apps read.
 func (a *App) placeWith(file string, kind placeKind, readers readerList) Place {
-	place := Place{File: file, Apps: readers.names, kind: kind, isOwn: a.owns(file), readers: readers.apps}
+	place := Place{File: file, Apps: readers.names, kind: kind, isOwn: a.owns(file), readers: readers.apps, app: a.Name, known: readers.known}
 	for _, reader := range readers.distinct {
 		switch root := reader.Pair.Root(); {
 		case reader.Name == a.Name:

@@ -24,12 +24,25 @@ func (s Scope) access(p Place) linesearch.Access {
 		return linesearch.Closed
 	case s.File != "" && s.File == p.File:
 		return linesearch.Own
-	case s.File != "", !p.isOwn, s.lacksReaderOf(p), p.IsShared() && p.kind == chartDefaults:
+	case s.File != "", !p.isOwn, s.lacksKnownReaderOf(p), p.hasKnownSharer() && p.kind == chartDefaults:
+		return linesearch.Shared
+	case s.lacksReaderOf(p):
+		return linesearch.Uncertain
+	case p.IsShared() && p.kind == chartDefaults:
 		return linesearch.Shared
 	case p.IsShared():
 		return linesearch.Joint
 	}
 	return linesearch.Own
+}
+
+// hasKnownSharer reports whether a known app other than the place's own reads it.
+func (p Place) hasKnownSharer() bool { return Scope{}.lacksKnownReaderOf(p) }
+
+// lacksKnownReaderOf reports whether a known app reads a place, and the command does not edit that app.
+func (s Scope) lacksKnownReaderOf(p Place) bool {
+	isUnnamed := func(name string) bool { return name != p.app && !slices.Contains(s.Apps, name) }
+	return p.IsShared() && slices.ContainsFunc(p.known, isUnnamed)
 }
 
 // lacksReaderOf reports whether the map knows a reader of a place that the command does not edit.
@@ -43,20 +56,22 @@ type placeFilter func(Place) bool
 // mayWrite reports whether a place can take an edit.
 func (s Scope) mayWrite(p Place) bool { return s.access(p) <= linesearch.Joint }
 
-// firstChoice returns the index of the place that a function chooses, or -1. It prefers the places that no other app reads.
+// firstChoice returns the index of the place that a function chooses, or -1. It prefers the places that no other known app reads.
+// Assumed readers have no say in the choice, so the result can be a place that they keep from being written.
 func (s Scope) firstChoice(choose func(placeFilter) int) int {
-	if chosen := choose(func(p Place) bool { return s.access(p) == linesearch.Own }); chosen >= 0 {
+	isUncertain := func(p Place) bool { return s.access(p) == linesearch.Uncertain }
+	isForAppAlone := func(p Place) bool { return s.access(p) == linesearch.Own || (isUncertain(p) && !p.hasKnownSharer()) }
+	if chosen := choose(isForAppAlone); chosen >= 0 {
 		return chosen
 	}
-	return choose(s.mayWrite)
+	return choose(func(p Place) bool { return s.mayWrite(p) || isUncertain(p) })
 }
 
-// lacksKnownReader reports whether only a doubt keeps a place from taking an edit: it is not the app's own, or assumed folders and
-// value files read it too. Those can be production as well as an example.
+// lacksKnownReader reports whether only its path can keep a place from being chosen, since no other known app or set reads it.
 func lacksKnownReader(p Place) bool { return p.Obstacle == "" && !p.hasOtherKnownReader }
 
 // wouldNotDeploy reports whether an edit must not go to the app's Application in place of a file. That is so if no known app applies
-// the Application, and only a doubt has ruled the file out. A job would otherwise exit 0 for a push that deploys nothing.
+// the Application, and only its path has ruled the file out. A job would otherwise exit 0 for a push that deploys nothing.
 func (a *App) wouldNotDeploy(passedOver Place, scope Scope) bool {
 	isFile := passedOver.Field == ""
 	isOnlyInDoubt := isFile && lacksKnownReader(passedOver)

@@ -51,7 +51,7 @@ func searchApps(ctx context.Context, wanted []wantedObject) ([]*appChange, error
 	byApp := map[*renderedApp][]wantedObject{}
 	scope := scopeOf(wanted)
 	for _, w := range wanted {
-		w = w.ofChart(ctx, scope)
+		w = w.withBuiltNames(ctx).ofChart(ctx, scope)
 		if byApp[w.app] == nil {
 			apps = append(apps, &appChange{renderedApp: w.app})
 		}
@@ -132,6 +132,7 @@ func (a *appChange) search(ctx context.Context, wanted []wantedObject, shared *s
 // object has a refusal, or a wanted field of it is secret or random.
 func (a *appChange) dropRefused(ctx context.Context, wanted []wantedObject) (allowed []wantedObject, err error) {
 	for _, w := range wanted {
+		w.refusal = cmp.Or(w.refusal, finding.Prose(w.addedServerField()))
 		if a.Chart == nil {
 			w.refusal = cmp.Or(w.refusal, finding.Prose(a.Argo.WhyNoFiles()), finding.Prose(w.addedSecret()))
 		}

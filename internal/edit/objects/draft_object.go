@@ -90,7 +90,9 @@ func (t Target) changedLike(other wantedObject) wantedObject {
 			return refused
 		}
 	}
-	return wantedObject{Target: t, want: t.wantAs(after)}
+	want := t.wantAs(after)
+	want.IsExact = other.want.IsExact
+	return wantedObject{Target: t, want: want}
 }
 
 // editLike returns the edit that repeats one change of another object in the target, which the earlier changes have turned into
@@ -144,6 +146,7 @@ func (t Target) wantedAs(shownText, savedText []byte) (wantedObject, error) {
 	}
 	want := t.wantAs(after)
 	want.Shown = shown.Values
+	want.IsExact = true
 	if changed := len(want.Fields()); changed > keysearch.MaxFields {
 		return wantedObject{}, fmt.Errorf("the text changes %d fields; change at most %d at once", changed, keysearch.MaxFields)
 	}

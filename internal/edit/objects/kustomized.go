@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
@@ -134,9 +135,13 @@ func (w wantedObject) ofChart(ctx context.Context, scope argoapps.Scope) wantedO
 	if inChart.app.Argo.IsChartOfBase() && w.fitsOverlay(ctx, scope) {
 		return w
 	}
-	moved := inChart.changedLike(w)
+	written := w
+	written.want.Before = kubefields.NestedMap(w.app.generatedNames(ctx).Written(w.want.Before))
+	written.want.After = kubefields.NestedMap(w.app.generatedNames(ctx).Written(w.want.After))
+	moved := inChart.changedLike(written)
 	moved.want.Only = w.want.Only
 	moved.mirrors = w.mirrors
+	moved.isPromoted = w.isPromoted
 	moved.built = &w.want
 	return moved
 }
@@ -149,4 +154,22 @@ func (w wantedObject) fitsOverlay(ctx context.Context, scope argoapps.Scope) boo
 	}
 	result, err := lines.Find(ctx, []keysearch.Want{w.want}, false)
 	return err == nil && len(result.Misses) == 0
+}
+
+// withBuiltNames returns the wanted object with the hash in each new reference to a generated ConfigMap or Secret. So the user can
+// name such an object with or without its hash.
+func (w wantedObject) withBuiltNames(ctx context.Context) wantedObject {
+	if names := w.app.generatedNames(ctx); len(names) > 0 && w.refusal == "" {
+		w.want.After = names.Built(w.want.Before, w.want.After)
+	}
+	return w
+}
+
+// generatedNames returns the names that a kustomization generates, or none for any other app.
+func (r *renderedApp) generatedNames(ctx context.Context) linesearch.GeneratedNames {
+	if r.generated == nil && r.Chart == nil && r.Argo.Input.Tool == render.ToolKustomize {
+		lines, _ := r.Argo.Lines(ctx, nil) // The search reports this error.
+		r.generated = lines.GeneratedNames()
+	}
+	return r.generated
 }

@@ -30,18 +30,15 @@ type PatchRequest struct {
 // Patch is like Set for any field. It applies a patch to the rendered object of each app that the user means, and finds the edits
 // that make the app render the result.
 func Patch(ctx context.Context, repo appedit.Repo, request PatchRequest) (*appedit.Edits, error) {
-	targets, err := findObjectsToEdit(ctx, repo, request.Namespace, request.Object)
+	request.Asked = askedBy(request.evaluate)
+	if apps := appedit.Unfinished(ctx, repo.Head, request.Command); apps != nil && request.Patch.HasOperations() {
+		return appedit.FinishEdit(ctx, repo, apps, request.EditRequest) // The same operations would change the result again.
+	}
+	e, err := request.evaluate(ctx, repo)
 	if err != nil {
 		return nil, err
 	}
-	var wanted []wantedObject
-	for _, t := range targets {
-		patched, err := t.patchedBy(ctx, request.Patch)
-		if err != nil {
-			return nil, finding.Errorf("%s of %s: %w", t.Name(), t.app.Name, err)
-		}
-		wanted = append(wanted, patched)
-	}
+	wanted := e.wanted
 	change := changeRequest{EditRequest: request.EditRequest, keepGoing: request.KeepGoing}
 	edits, err := changeObjects(ctx, repo, wanted, change)
 	isReached := err == nil && len(edits.Objects.Missed) == 0
@@ -53,6 +50,22 @@ func Patch(ctx context.Context, repo appedit.Repo, request PatchRequest) (*apped
 		return changeObjects(ctx, repo, reordered, change)
 	}
 	return edits, err
+}
+
+// evaluate applies the patch to the object of each app that the user means.
+func (r PatchRequest) evaluate(ctx context.Context, repo appedit.Repo) (e evaluation, err error) {
+	e.targets, err = findObjectsToEdit(ctx, repo, r.Namespace, r.Object)
+	if err != nil {
+		return e, err
+	}
+	for _, t := range e.targets {
+		patched, err := t.patchedBy(ctx, r.Patch)
+		if err != nil {
+			return e, finding.Errorf("%s of %s: %w", t.Name(), t.app.Name, err)
+		}
+		e.wanted = append(e.wanted, patched)
+	}
+	return e, nil
 }
 
 // inOldOrder applies workload.InOldOrder to some wanted objects, and reports whether that moves an item.
@@ -85,6 +98,7 @@ func (t Target) patchedBy(ctx context.Context, patch objectpatch.Patch) (wantedO
 		return wantedObject{}, errors.New("apiVersion, kind, name and namespace say which object this is; leave them out of the patch")
 	}
 	wanted := wantedObject{Target: t, want: t.wantAs(after), isMerged: patch.LeavesOrderOpen()}
+	wanted.want.IsExact = true
 	if changed := len(wanted.want.Fields()); changed > keysearch.MaxFields {
 		return wantedObject{}, fmt.Errorf("the patch changes %d fields; change at most %d at once", changed, keysearch.MaxFields)
 	}

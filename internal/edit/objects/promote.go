@@ -22,42 +22,53 @@ const typeImage = "type the image as CONTAINER=IMAGE in place of --from"
 // Promote is like Set for set image. Each container of the targets gets the tag and the digest that its partner has in the app
 // request.From. The request has no Change.
 func Promote(ctx context.Context, repo appedit.Repo, request SetRequest) (*appedit.Edits, error) {
-	source, err := newImageSource(ctx, repo.Whole(), request)
-	if err != nil {
-		return nil, fmt.Errorf("--from: %w", err)
-	}
-	request.From = source.name
-	if source.past == nil { // No push can change the images of a commit.
-		request.FromApplication = source.application
-	}
-	f := newFinder(repo, request.Namespace)
-	targets, missed, err := findOtherTargets(ctx, f, request, source)
+	p, err := request.evaluatePromotion(ctx, repo)
 	if err != nil {
 		return nil, err
 	}
-	p := &promoter{source: source, report: appedit.Promotion{From: source.name, Assumed: source.isAssumed}}
-	for _, ofApp := range group.By(targets, func(t Target) *renderedApp { return t.app }) {
-		whole, err := f.applicationOf(ctx, ofApp[0].app)
-		if err != nil {
-			return nil, err
-		}
-		if err := p.addApp(ctx, whole, ofApp); err != nil {
-			return nil, err
-		}
-	}
-	if len(p.paired) == 0 {
-		reason := "no container has a partner in " + source.name + "; check --from, or " + typeImage
-		missed = append(missed, appedit.MissedField{App: targets[0].app.Name, Reason: reason})
-	}
-	if f.wholeApps != nil && request.Namespace == "" {
-		p.addOnlyInSource()
-	}
-	edits, err := changeOnlyImages(ctx, repo, p.wanted, changeRequest{EditRequest: request.EditRequest, missed: missed, keepGoing: request.KeepGoing})
+	change := changeRequest{EditRequest: request.EditRequest, missed: p.missed, keepGoing: request.KeepGoing}
+	change.From = p.source.name
+	change.Asked = askedBy(func(ctx context.Context, repo appedit.Repo) (evaluation, error) {
+		again, err := request.evaluatePromotion(ctx, repo)
+		return again.evaluation, err
+	})
+	edits, err := changeOnlyImages(ctx, repo, p.wanted, change)
 	if err != nil {
 		return nil, err
 	}
 	p.completeReport(edits.Objects)
 	return edits, nil
+}
+
+// evaluatePromotion reads the source, and pairs its containers with those of the targets.
+func (r SetRequest) evaluatePromotion(ctx context.Context, repo appedit.Repo) (p promoter, err error) {
+	p.source, err = newImageSource(ctx, repo.Whole(), r)
+	if err != nil {
+		return p, fmt.Errorf("--from: %w", err)
+	}
+	p.report = appedit.Promotion{From: p.source.name, Assumed: p.source.isAssumed}
+	p.finder = newFinder(repo, r.Namespace)
+	p.targets, p.missed, err = findOtherTargets(ctx, p.finder, r, p.source)
+	if err != nil {
+		return p, err
+	}
+	for _, ofApp := range group.By(p.targets, func(t Target) *renderedApp { return t.app }) {
+		whole, err := p.finder.applicationOf(ctx, ofApp[0].app)
+		if err != nil {
+			return p, err
+		}
+		if err := p.addApp(ctx, whole, ofApp); err != nil {
+			return p, err
+		}
+	}
+	if len(p.paired) == 0 {
+		reason := "no container has a partner in " + p.source.name + "; check --from, or " + typeImage
+		p.missed = append(p.missed, appedit.MissedField{App: p.targets[0].app.Name, Reason: reason})
+	}
+	if p.finder.wholeApps != nil && r.Namespace == "" {
+		p.addOnlyInSource()
+	}
+	return p, nil
 }
 
 // findOtherTargets is like findTargetsWithImages, but leaves out the source, which a pattern such as shop-* fits too. It returns an
@@ -101,8 +112,8 @@ func (f *finder) applicationOf(ctx context.Context, source *renderedApp) (app pr
 
 // promoter collects what a promotion wants of its targets, and what its report says.
 type promoter struct {
+	evaluation
 	source *imageSource
-	wanted []wantedObject
 	// paired holds the workload of each container that has a partner, and partners holds those containers of the source.
 	paired   []appedit.ObjectName
 	partners []promotion.Container
@@ -155,6 +166,7 @@ func (p *promoter) addWorkload(t Target, pairs []promotion.Pair) error {
 	if err != nil {
 		return err
 	}
+	wanted.isPromoted = true
 	if refusals != nil {
 		wanted.refusal = finding.Prose(refusals[0] + "; " + typeImage)
 	}

@@ -34,6 +34,10 @@ func changeOnlyImages(ctx context.Context, repo appedit.Repo, wanted []wantedObj
 			a.giveUp(fmt.Sprintf(format, phrase.List(unwanted, maxChoices)))
 			isOutdated = true
 		}
+		if key := a.keyBesideVersions(); key != "" {
+			a.giveUp("the chart makes the tag from " + key + " too, which is no version, and which other fields can read; " + typeImage)
+			isOutdated = true
+		}
 	}
 	if isOutdated {
 		return changeApps(ctx, repo, apps, request)
@@ -62,6 +66,21 @@ func (a *appChange) unwantedImages(wanted []wantedObject) (names []string) {
 		}
 	}
 	return names
+}
+
+// keyBesideVersions returns a key that a promotion would give a word of a tag, such as stage for 2.0-staging, or "".
+func (a *appChange) keyBesideVersions() string {
+	for _, w := range a.reached {
+		after := promotion.ContainersOf(manifest.Object{ID: w.Object.ID, Tree: w.want.After})
+		for _, edit := range a.edits {
+			word, _ := edit.Value.(string)
+			isWordOfTag := func(c promotion.Container) bool { return promotion.IsBesideVersion(word, c.Image.Tag) }
+			if w.isPromoted && slices.ContainsFunc(after, isWordOfTag) {
+				return a.shownPath(edit.Path)
+			}
+		}
+	}
+	return ""
 }
 
 // splitNotes returns a sentence if a container has missed its tag, and another with the same image today is to get a different one.

@@ -141,6 +141,8 @@ func (s *imageSource) whyNotCopied(pair promotion.Pair) string {
 		return "has a partner whose tag is a secret of " + s.name
 	case s.hide(pair.Promoted().Name) != pair.Promoted().Name && pair.Promoted().Name != pair.Target.Image.Name:
 		return "had an image whose name is a secret of " + s.name
+	case pair.WordOfSource != "":
+		return fmt.Sprintf("has a partner whose tag names %s, so that build is for %s: %s", pair.WordOfSource, s.name, s.list(pair.Partners))
 	case pair.NeedsDigest() && pair.Target.Image.Digest != "":
 		return fmt.Sprintf("would lose its digest, since its partner in %s has none: %s", s.name, s.list(pair.Partners))
 	case pair.NeedsDigest():

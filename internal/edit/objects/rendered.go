@@ -17,6 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
@@ -42,6 +43,8 @@ type renderedApp struct {
 	exported map[manifest.ID]output.Document
 	// kustomized caches the charts of inKustomizedChart.
 	kustomized []*renderedApp
+	// generated caches the result of generatedNames.
+	generated linesearch.GeneratedNames
 }
 
 // renderApp renders an app for a search. It returns an error if an Application of the platform has inline values, because

@@ -45,25 +45,14 @@ func Set(ctx context.Context, repo appedit.Repo, request SetRequest) (*appedit.E
 	if count := request.Change.Len(); count > keysearch.MaxFields {
 		return nil, fmt.Errorf("the command changes %d fields; change at most %d at once", count, keysearch.MaxFields)
 	}
-	f := newFinder(repo, request.Namespace)
-	targets, missed, err := findTargets(ctx, f, request)
+	e, err := request.evaluateSet(ctx, repo)
 	if err != nil {
 		return nil, err
 	}
-	wanted, err := wantedBy(request.Change, targets)
-	if err != nil && len(missed) > 0 { // The workloads can be in an app that does not render.
-		return nil, errors.New(missed[0].Reason)
-	}
-	unknown := f.unknownKinds()
-	if err != nil && len(targets) == 0 && unknown != nil {
-		return nil, finding.Errorf("there is no workload of a known kind, but pod settings in a custom resource; run %s",
-			finding.Command("kubectl apl edit", unknown[0].Object))
-	}
-	if err != nil {
-		return nil, err
-	}
+	targets, wanted := e.targets, e.wanted
+	request.Asked = askedBy(request.evaluateSet)
 	request.Mirrors = request.Change.Mirrors()
-	edits, err := changeWorkloads(ctx, repo, request, wanted, missed)
+	edits, err := changeWorkloads(ctx, repo, request, wanted, e.missed)
 	if err != nil {
 		return nil, err
 	}
@@ -76,9 +65,30 @@ func Set(ctx context.Context, repo appedit.Repo, request SetRequest) (*appedit.E
 	if len(request.Targets) == 0 {
 		edits.Objects.RegistriesInUse = registriesInUse(request.Change.Mirrors(), targets, edits.Objects.Missed)
 	}
-	edits.Objects.UnknownKinds = unknown
+	edits.Objects.UnknownKinds = e.finder.unknownKinds()
 	edits.Objects.Notes = inheritedNotes(ctx, request.Change, wanted)
 	return edits, nil
+}
+
+// evaluateSet returns each target as it should be after r.Change.
+func (r SetRequest) evaluateSet(ctx context.Context, repo appedit.Repo) (e evaluation, err error) {
+	e.finder = newFinder(repo, r.Namespace)
+	e.targets, e.missed, err = findTargets(ctx, e.finder, r)
+	if err != nil {
+		return e, err
+	}
+	e.wanted, err = wantedBy(r.Change, e.targets)
+	if err == nil {
+		return e, nil
+	}
+	if len(e.missed) > 0 { // The workloads can be in an app that does not render.
+		return e, errors.New(e.missed[0].Reason)
+	}
+	if unknown := e.finder.unknownKinds(); len(e.targets) == 0 && unknown != nil {
+		return e, finding.Errorf("there is no workload of a known kind, but pod settings in a custom resource; run %s",
+			finding.Command("kubectl apl edit", unknown[0].Object))
+	}
+	return e, err
 }
 
 // changeWorkloads calls changeObjects. A variable from envFrom is changed in its ConfigMap, unless that fails or changes further

@@ -20,43 +20,53 @@ import (
 
 // Retag is like Set for set image IMAGE=TAG. Each container of the targets that runs such an image gets the tag.
 func Retag(ctx context.Context, repo appedit.Repo, request SetRequest) (*appedit.Edits, error) {
-	f := newFinder(repo, request.Namespace)
-	targets, missed, err := findTargetsWithImages(ctx, f, request)
+	e, err := request.evaluateRetag(ctx, repo)
+	if err != nil {
+		return nil, err
+	}
+	request.Asked = askedBy(request.evaluateRetag)
+	edits, err := changeOnlyImages(ctx, repo, e.wanted, changeRequest{EditRequest: request.EditRequest, missed: e.missed, keepGoing: request.KeepGoing})
 	if err != nil {
 		return nil, err
 	}
 	retags := request.Change.Retags()
-	if err := checkRetags(retags, targets, missed); err != nil {
-		return nil, err
+	running := map[appedit.ObjectName]bool{}
+	for _, t := range e.targets {
+		images, _ := t.retaggedImages(retags) // The evaluation has reported this error.
+		running[t.objectName()] = running[t.objectName()] || images != nil
 	}
-	if repo.File != "" { // The other apps need not read that file.
-		targets = inAppsThatRun(retags, targets)
-	}
-	var wanted []wantedObject
-	var running []appedit.ObjectName
-	for _, t := range targets {
-		images, err := t.retaggedImages(retags)
-		if err != nil {
-			return nil, err
-		}
-		if images != nil {
-			running = append(running, t.objectName())
-		}
-		retagged, err := t.withImages(images) // A workload without the image is wanted as it is.
-		if err != nil {
-			return nil, err
-		}
-		wanted = append(wanted, retagged)
-	}
-	edits, err := changeOnlyImages(ctx, repo, wanted, changeRequest{EditRequest: request.EditRequest, missed: missed, keepGoing: request.KeepGoing})
-	if err != nil {
-		return nil, err
-	}
-	edits.Objects.Unchanged = group.Where(edits.Objects.Unchanged, func(name appedit.ObjectName) bool { return slices.Contains(running, name) })
-	edits.Objects.Notes = passedOnNotes(retags, targets)
+	edits.Objects.Unchanged = group.Where(edits.Objects.Unchanged, func(name appedit.ObjectName) bool { return running[name] })
+	edits.Objects.Notes = passedOnNotes(retags, e.targets)
 	_, isPlatform := repo.PlatformFiles()
 	edits.Objects.OnlyMoved = isPlatform && len(request.Targets) == 0 && !repo.IsNarrowed
 	return edits, nil
+}
+
+// evaluateRetag returns each target with its new tags. A workload without such an image is wanted as it is.
+func (r SetRequest) evaluateRetag(ctx context.Context, repo appedit.Repo) (e evaluation, err error) {
+	e.targets, e.missed, err = findTargetsWithImages(ctx, newFinder(repo, r.Namespace), r)
+	if err != nil {
+		return e, err
+	}
+	retags := r.Change.Retags()
+	if err := checkRetags(retags, e.targets, e.missed); err != nil {
+		return e, err
+	}
+	if repo.File != "" { // The other apps need not read that file.
+		e.targets = inAppsThatRun(retags, e.targets)
+	}
+	for _, t := range e.targets {
+		images, err := t.retaggedImages(retags)
+		if err != nil {
+			return e, err
+		}
+		retagged, err := t.withImages(images)
+		if err != nil {
+			return e, err
+		}
+		e.wanted = append(e.wanted, retagged)
+	}
+	return e, nil
 }
 
 // findTargetsWithImages is like findTargets, but the name of an app also stands for its custom resources with images.

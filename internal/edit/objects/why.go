@@ -8,8 +8,10 @@ import (
 	"strconv"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -37,6 +39,8 @@ type FieldOrigin struct {
 	Keys       []FieldKey `json:"keys"`
 	// Notes holds sentences about what else decides the field.
 	Notes []string `json:"notes,omitempty"`
+	// Next is the command that leads to the autoscaler which sets the field in the cluster, or "". No key has a Command then.
+	Next finding.Advice `json:"next,omitempty"`
 	// Incomplete is true if the search has stopped at a limit.
 	Incomplete bool `json:"incomplete,omitempty"`
 }
@@ -76,8 +80,12 @@ func Why(ctx context.Context, repo appedit.Repo, request WhyRequest) (*FieldOrig
 		return nil, ambiguous(request.Object, targets)
 	}
 	result, err := targets[0].whyAsTyped(ctx, request.Field)
-	if err != nil || targets[0].app.Argo == nil {
-		return result, err
+	if err != nil {
+		return nil, err
+	}
+	targets[0].noteAutoscaler(result)
+	if targets[0].app.Argo == nil {
+		return result, nil
 	}
 	file := ""
 	if len(result.Keys) > 0 && result.Keys[0].Origin != nil {
@@ -88,6 +96,26 @@ func Why(ctx context.Context, repo appedit.Repo, request WhyRequest) (*FieldOrig
 	}
 	result.Notes = append(result.Notes, targets[0].app.Argo.Assumptions()...)
 	return result, nil
+}
+
+// noteAutoscaler names the autoscaler of the same app, if the field is the replicas that it sets. An edit of that field is refused.
+func (t Target) noteAutoscaler(result *FieldOrigin) {
+	if result.Field != "spec.replicas" {
+		return
+	}
+	for _, autoscaler := range t.app.objects(workload.IsAutoscaler) {
+		scale := workload.ScaleOf(t.Object, []manifest.Object{autoscaler.Object})
+		if autoscaler.namespace() != t.namespace() || scale.Scaling != workload.ScalingAutoscaler {
+			continue
+		}
+		result.Notes = append(result.Notes, "In the cluster, the autoscaler "+autoscaler.Name()+" sets the replicas, so change its bounds.")
+		result.Next = finding.Command("kubectl apl why", autoscaler.Name(), workload.MinimumField(autoscaler.Object.ID), "--app", t.app.Name)
+		for i := range result.Keys {
+			result.Keys[i].Command = ""
+			result.Keys[i].NeedsFile = false
+		}
+		return
+	}
 }
 
 // why finds the keys that set a field of the object.

@@ -24,6 +24,19 @@ type Container struct {
 // Key returns a text that only this container of its app has, whatever its image.
 func (c Container) Key() string { return c.Workload.String() + " " + c.Name }
 
+// plainKind returns the kind of the container's workload. A Rollout counts as the Deployment whose place it takes.
+func (c Container) plainKind() string {
+	if workload.IsRollout(c.Workload) {
+		return "Deployment"
+	}
+	return c.Workload.Kind
+}
+
+// mayKeepData reports whether the container is in a StatefulSet or a custom resource, as databases are.
+func (c Container) mayKeepData() bool {
+	return c.Workload.Kind == "StatefulSet" || (workload.IsCustom(c.Workload) && !workload.IsRollout(c.Workload))
+}
+
 // MayHaveContainers reports whether objects of a kind are workloads, or can be custom resources.
 func MayHaveContainers(id manifest.ID) bool { return workload.Is(id) || workload.IsCustom(id) }
 

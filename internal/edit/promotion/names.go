@@ -5,35 +5,96 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/environment"
 )
 
 // This file says which images, workloads and containers of two apps are the same.
 
-// isSameImage reports whether two images differ only in the registry's host, in leading path segments that one of them lacks,
-// and in words that name an environment. So billing/api and search/api are two images.
-func isSameImage(a, b workload.Image) bool {
-	pathA, pathB := "/"+plainPath(a), "/"+plainPath(b)
-	return strings.HasSuffix(pathA, pathB) || strings.HasSuffix(pathB, pathA)
+// matcher compares the containers of two apps.
+type matcher struct {
+	target, source App
+	// environments holds those that the two apps name.
+	environments []string
 }
 
-// plainPath returns the path of an image without the words that name an environment, unless it has no others. It finds the
+func newMatcher(target, source App) matcher {
+	return matcher{target: target, source: source, environments: slices.Concat(target.environments(), source.environments())}
+}
+
+// environments returns those that the app's name or the namespace of one of its workloads has.
+func (a App) environments() []string {
+	words := []string{a.Name}
+	for _, c := range a.Containers {
+		words = append(words, c.Workload.Namespace)
+	}
+	return environment.In(strings.Join(group.Once(words), " "))
+}
+
+// isSameImage reports whether two images differ only in the registry's host, in the leading path segments of a mirror, and in the
+// words for the two apps' environments. So billing/api and search/api are two images, and so are redis and vendor/redis.
+func (m matcher) isSameImage(a, b workload.Image) bool {
+	plainA, plainB := m.plainImage(a), m.plainImage(b)
+	return plainA.path == plainB.path || plainA.mirrors(plainB) || plainB.mirrors(plainA)
+}
+
+// plainImage is the name of an image in a form to compare.
+type plainImage struct {
+	// host is "" for Docker Hub.
+	host, path string
+	// isOfficial is true for one of Docker Hub's official images, such as postgres, also below library/ of a mirror.
+	isOfficial bool
+}
+
+// mirrors reports whether an image is another one below some folders of a second registry. Vendors publish their own builds under
+// the name of an official image, so only the folder library shows a mirror of such an image.
+func (p plainImage) mirrors(other plainImage) bool {
+	isElsewhere := p.host != "" && p.host != other.host
+	return isElsewhere && strings.HasSuffix(p.path, "/"+other.path) && (p.isOfficial || !other.isOfficial)
+}
+
+// plainImage returns the name of an image without the words for the two apps' environments, unless it has no others. It finds the
 // host itself, because an invalid image, such as one with a placeholder, has no Host.
-func plainPath(image workload.Image) string {
-	segments := strings.Split(image.Name, "/")
+func (m matcher) plainImage(image workload.Image) (plain plainImage) {
+	segments := strings.Split(image.Repository(), "/")
 	if host := segments[0]; len(segments) > 1 && (strings.ContainsAny(host, ".:") || host == "localhost") {
+		plain.host = strings.TrimSuffix(host, "docker.io")
 		segments = segments[1:]
 	}
-	var plain []string
+	if folder := len(segments) - 2; folder >= 0 && segments[folder] == "library" {
+		plain.isOfficial = true
+		segments = slices.Delete(segments, folder, folder+1)
+	}
+	var kept []string
 	for _, segment := range segments {
-		if words := slices.DeleteFunc(environment.Words(segment), environment.Is); len(words) > 0 {
-			plain = append(plain, strings.Join(words, "-"))
+		if words := slices.DeleteFunc(environment.Words(segment), m.isEnvironment); len(words) > 0 {
+			kept = append(kept, strings.Join(words, "-"))
 		}
 	}
-	if plain == nil {
-		plain = segments
+	if kept == nil {
+		kept = segments
 	}
-	return strings.Join(plain, "/")
+	plain.path = strings.Join(kept, "/")
+	return plain
+}
+
+func (m matcher) isEnvironment(word string) bool { return slices.Contains(m.environments, word) }
+
+// wordOfSourceIn returns a word of a tag that ties a build to the source, as staging does in staging-9f8e7d6, or "". That is a word
+// of the source's name or environment that the target lacks. If the source names no environment, any other than the target's counts.
+func (m matcher) wordOfSourceIn(tag string) string {
+	ofSource := slices.Concat(environment.Words(m.source.Name), m.source.environments())
+	if len(m.source.environments()) == 0 {
+		ofSource = append(ofSource, environment.In(tag)...)
+	}
+	ofTarget := slices.Concat(environment.Words(m.target.Name), m.target.environments())
+	for _, word := range slices.Concat(environment.Words(tag), environment.In(tag)) {
+		isName := environment.Is(word) || !strings.ContainsAny(word, "0123456789")
+		if isName && slices.Contains(ofSource, word) && !slices.Contains(ofTarget, word) {
+			return word
+		}
+	}
+	return ""
 }
 
 // plainName identifies a container without the prefix or the suffix of its app.
@@ -42,9 +103,14 @@ type plainName struct{ kind, workload, container string }
 // plainNames returns the plainName of each container of an app, for a comparison with another app.
 func plainNames(app, other App) map[Container]plainName {
 	affix := AffixOf(app.Name, app.workloadNames(), other.workloadNames())
+	if len(group.Once(app.workloadNames())) == 1 { // One name does not show which of its words the whole app has.
+		affix = group.Where(affix, func(word string) bool {
+			return environment.Is(word) || slices.Contains(environment.Words(app.Name), word)
+		})
+	}
 	names := map[Container]plainName{}
 	for _, c := range app.Containers {
-		names[c] = plainName{kind: c.Workload.Kind, workload: affix.Without(c.Workload.Name), container: affix.Without(c.Name)}
+		names[c] = plainName{kind: c.plainKind(), workload: affix.Without(c.Workload.Name), container: affix.Without(c.Name)}
 	}
 	return names
 }

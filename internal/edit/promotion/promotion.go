@@ -24,6 +24,8 @@ type Pair struct {
 	Uncertainty string
 	// Restores is true if the partners are the target itself in an earlier commit. It then gets their whole image.
 	Restores bool
+	// WordOfSource is a word of the partners' tag that says that the build is for the source, such as staging. It is mostly "".
+	WordOfSource string
 }
 
 // Differs reports whether the promotion has to change the target, or has to stop at it. A target keeps its digest if the
@@ -59,6 +61,7 @@ func haveOneVersion(containers []Container) bool {
 
 // Pairs returns a pair for each container of the target app.
 func Pairs(target, source App) (pairs []Pair) {
+	m := newMatcher(target, source)
 	targetNames, sourceNames := plainNames(target, source), plainNames(source, target)
 	byName := map[plainName][]Container{}
 	for _, c := range source.Containers {
@@ -70,17 +73,23 @@ func Pairs(target, source App) (pairs []Pair) {
 	}
 	unpaired := group.Where(source.Containers, func(c Container) bool { return !isPaired[sourceNames[c]] })
 	for _, c := range target.Containers {
+		var pair Pair
 		if partners := byName[targetNames[c]]; partners != nil {
-			pairs = append(pairs, pairByName(c, partners))
+			pair = m.pairByName(c, partners)
 		} else {
-			pairs = append(pairs, pairByImage(c, target.Containers, source.Containers, unpaired))
+			pair = m.pairByImage(c, unpaired)
 		}
+		if pair.Partners != nil {
+			pair.WordOfSource = m.wordOfSourceIn(pair.Partners[0].Image.Tag)
+		}
+		pairs = append(pairs, pair)
 	}
 	return pairs
 }
 
 // PairsWithPast is like Pairs for an earlier version of the same app. A container that is newer has no partner, whatever its image.
 func PairsWithPast(target, earlier App) (pairs []Pair) {
+	m := newMatcher(target, earlier)
 	targetNames, earlierNames := plainNames(target, earlier), plainNames(earlier, target)
 	byKey := map[string]Container{}
 	for _, c := range earlier.Containers {
@@ -95,22 +104,22 @@ func PairsWithPast(target, earlier App) (pairs []Pair) {
 		if partner, existed := byKey[c.Key()]; existed {
 			pairs = append(pairs, Pair{Target: c, Partners: []Container{partner}, Restores: true})
 		} else {
-			pairs = append(pairs, pairWithGone(c, targetNames[c], gone, earlierNames))
+			pairs = append(pairs, m.pairWithGone(c, targetNames[c], gone, earlierNames))
 		}
 	}
 	return pairs
 }
 
 // pairWithGone pairs a container that an earlier version lacks with one that is gone since, if it may be that one under another name.
-func pairWithGone(target Container, name plainName, gone []Container, names map[Container]plainName) Pair {
+func (m matcher) pairWithGone(target Container, name plainName, gone []Container, names map[Container]plainName) Pair {
 	if partners := group.Where(gone, func(c Container) bool { return names[c] == name }); len(partners) > 0 {
-		return pairByName(target, partners)
+		return m.pairByName(target, partners)
 	}
-	candidates := group.Where(withImageOf(target, gone), func(c Container) bool { return c.RunsOnce == target.RunsOnce })
+	candidates := group.Where(m.withImageOf(target, gone), func(c Container) bool { return c.RunsOnce == target.RunsOnce })
 	inWorkload := group.Where(candidates, func(c Container) bool { return names[c].kind == name.kind && names[c].workload == name.workload })
 	switch {
 	case len(inWorkload) > 0:
-		return pairByName(target, inWorkload)
+		return m.pairByName(target, inWorkload)
 	case len(candidates) > 0 && !allHaveVersion(candidates, target.Image.Version()):
 		return Pair{Target: target, Partners: candidates, Uncertainty: "a workload with its image is gone, and may have been renamed"}
 	}
@@ -118,10 +127,10 @@ func pairWithGone(target Container, name plainName, gone []Container, names map[
 }
 
 // pairByName pairs a container with the same container of the same workload.
-func pairByName(target Container, partners []Container) Pair {
+func (m matcher) pairByName(target Container, partners []Container) Pair {
 	pair := Pair{Target: target, Partners: partners}
 	switch {
-	case len(withImageOf(target, partners)) < len(partners):
+	case len(m.withImageOf(target, partners)) < len(partners):
 		pair.Uncertainty = "the same container runs another image there"
 	case !haveOneVersion(partners):
 		pair.Uncertainty = "several workloads of that name have different tags or digests"
@@ -131,26 +140,35 @@ func pairByName(target Container, partners []Container) Pair {
 
 // pairByImage pairs a container that the source lacks, if each app runs its image at one tag. Otherwise the container is held
 // on purpose, unless one of the source's unpaired containers may be the same under another name.
-func pairByImage(target Container, targets, sources, unpaired []Container) Pair {
-	candidates := withImageOf(target, sources)
+func (m matcher) pairByImage(target Container, unpaired []Container) Pair {
+	candidates := m.withImageOf(target, m.source.Containers)
 	// A job that runs psql says nothing about the version of a database.
-	takesTagOfJob := target.RunsOnce && target.Workload.Kind != "StatefulSet"
-	canGiveTag := func(c Container) bool { return takesTagOfJob || !c.RunsOnce }
+	canGiveTag := func(c Container) bool {
+		return m.mayPairByImage(target) && m.mayPairByImage(c) && (target.RunsOnce || !c.RunsOnce)
+	}
 	partners := group.Where(candidates, canGiveTag)
-	if len(partners) > 0 && haveOneVersion(candidates) && haveOneVersion(withImageOf(target, targets)) {
+	if len(partners) > 0 && haveOneVersion(candidates) && haveOneVersion(m.withImageOf(target, m.target.Containers)) {
 		return Pair{Target: target, Partners: partners}
 	}
 	pair := Pair{Target: target}
-	if renamed := group.Where(withImageOf(target, unpaired), canGiveTag); len(renamed) > 0 {
+	mayBeRenamed := func(c Container) bool {
+		return canGiveTag(c) || (c.plainKind() == target.plainKind() && c.RunsOnce == target.RunsOnce)
+	}
+	if renamed := group.Where(m.withImageOf(target, unpaired), mayBeRenamed); len(renamed) > 0 {
 		pair.Partners = renamed
 	}
 	if pair.Differs() {
-		pair.Uncertainty = "no workload has its name there, and one of the apps runs the image at several tags"
+		pair.Uncertainty = "no workload has its name there, and the image alone does not tell which one it is"
 	}
 	return pair
 }
 
+// mayPairByImage reports whether a container's image can say which workload it is. An app can run postgres for many purposes.
+func (m matcher) mayPairByImage(c Container) bool {
+	return !c.mayKeepData() && !m.plainImage(c.Image).isOfficial
+}
+
 // withImageOf returns those of some containers that run the same image as one, at any tag.
-func withImageOf(c Container, others []Container) []Container {
-	return group.Where(others, func(other Container) bool { return isSameImage(c.Image, other.Image) })
+func (m matcher) withImageOf(c Container, others []Container) []Container {
+	return group.Where(others, func(other Container) bool { return m.isSameImage(c.Image, other.Image) })
 }

@@ -9,15 +9,19 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 )
 
-// app reads words of the form [KIND:]WORKLOAD/CONTAINER=IMAGE. The name of an init container begins with "init".
+// app reads words of the form [KIND:]WORKLOAD/CONTAINER=IMAGE. The name of an init container begins with "init". The image
+// app stands for acme/app, which is no official one.
 func app(name, words string) promotion.App {
 	a := promotion.App{Name: name}
 	for word := range strings.FieldsSeq(words) {
 		names, image, _ := strings.Cut(word, "=")
+		if strings.HasPrefix(image, "app") {
+			image = "acme/" + image
+		}
 		workload, container, _ := strings.Cut(names, "/")
 		id := manifest.ID{Group: "apps", Kind: "Deployment", Name: workload}
 		if kind, name, hasKind := strings.Cut(workload, ":"); hasKind {
-			id = manifest.ID{Group: map[string]string{"Job": "batch", "StatefulSet": "apps"}[kind], Kind: kind, Name: name}
+			id = manifest.ID{Group: map[string]string{"Job": "batch", "StatefulSet": "apps", "Rollout": "argoproj.io"}[kind], Kind: kind, Name: name}
 		}
 		list := map[bool]string{false: "containers", true: "initContainers"}[strings.HasPrefix(container, "init")]
 		pod := map[string]any{"spec": map[string]any{list: []any{map[string]any{"name": container, "image": image}}}}
@@ -44,7 +48,7 @@ func TestPairs(t *testing.T) {
 		"candidates that differ":        {"worker/a=app:1", "web/a=app:2 web-old/a=app:1", "uncertain"},
 		"two tags in the target":        {"x/a=app:1 y/a=app:2", "z/a=app:2", "uncertain same"},
 		"a renamed workload":            {"web/a=app:1 job/a=app:1", "front/a=app:3 job/a=app:2", "uncertain app:2"},
-		"two registries":                {"eu/a=eu.test/app:1 us/a=us.test/app:1", "web/a=app:2", "eu.test/app:2 us.test/app:2"},
+		"two registries":                {"eu/a=eu.test/acme/app:1 us/a=us.test/acme/app:1", "web/a=app:2", "eu.test/acme/app:2 us.test/acme/app:2"},
 		"an extra with the same tag":    {"web/a=app:1 cron/a=app:1", "web/a=app:2", "app:2 app:2"},
 		"an extra that is held":         {"web/a=app:1 web-old/a=app:0", "dev-web/a=app:2", "app:2 alone"},
 		"an extra between two":          {"web/a=app:1 job/a=app:1 cron/a=app:1", "web/a=app:2 job/a=app:3", "app:2 app:3 alone"},
@@ -61,13 +65,24 @@ func TestPairs(t *testing.T) {
 			"w/a=app:1 w/b=app:1 w/c=app:1 w/d=app:1 w/e=app:1 w/f=app:latest", "w/a=app:main w/b=app:PLACEHOLDER w/c=app:3-latest w/d=app:0.0.0 w/e=app:sha-abcdefa w/f=app:latest",
 			"digest digest digest digest app:sha-abcdefa same",
 		},
-		"a target without a tag": {"web/a=registry.test:5000/app", "web/a=app:2", "registry.test:5000/app:2"},
+		"a target without a tag": {"web/a=registry.test:5000/acme/app", "web/a=app:2", "registry.test:5000/acme/app:2"},
+
+		"a Rollout and a Deployment":      {"Rollout:web/a=nginx:1", "web/a=nginx:2", "nginx:2"},
+		"a scratch database":              {"StatefulSet:orders-db/a=postgres:14", "scratch-db/a=postgres:17", "alone"},
+		"the only workloads of two apps":  {"StatefulSet:orders-db/a=acme/pg:14", "StatefulSet:scratch-db/a=acme/pg:17", "uncertain"},
+		"a database that staging lacks":   {"StatefulSet:a/a=acme/pg:14 StatefulSet:b/a=acme/pg:14", "StatefulSet:a/a=acme/pg:17", "pg:17 alone"},
+		"an official image elsewhere":     {"web/a=app:1 sessions/a=redis:6", "web/a=app:2 web/b=redis:8", "app:2 uncertain"},
+		"a vendor's build":                {"a/a=redis:7 b/a=redis:7", "a/a=vendor/redis:8 b/a=r.test/vendor/redis:8", "uncertain uncertain"},
+		"mirrors of an official image":    {"a/a=r.test/redis:7 b/a=r.test/hub/library/redis:7", "a/a=redis:8 b/a=redis:8", "r.test/redis:8 r.test/hub/library/redis:8"},
+		"the word of a third environment": {"api/a=acme/api:1", "e2e/a=acme/api-test:9", "alone"},
+		"a build for the source":          {"w/a=app:1 w/b=app:1 w/c=app:1", "w/a=app:dev-9f8e7d6 w/b=app:2-development w/c=app:2-shop-test", "for-dev for-dev app:2-shop-test"},
 	} {
 		fixture.Same(t, name, results(promotion.Pairs(app("shop-prod", tc.targets), app("shop-dev", tc.sources))), tc.want)
 	}
 }
 
-// results returns a word for each pair: its promoted image, "alone", "same", "uncertain", or "digest" if it needs one.
+// results returns a word for each pair: its promoted image, "alone", "same", "uncertain", "for-" and a word of the source,
+// or "digest" if it needs one.
 func results(pairs []promotion.Pair) string {
 	var words []string
 	for _, pair := range pairs {
@@ -78,10 +93,12 @@ func results(pairs []promotion.Pair) string {
 			words = append(words, "uncertain")
 		case !pair.Differs():
 			words = append(words, "same")
+		case pair.WordOfSource != "":
+			words = append(words, "for-"+pair.WordOfSource)
 		case pair.NeedsDigest():
 			words = append(words, "digest")
 		default:
-			words = append(words, pair.Promoted().String())
+			words = append(words, strings.TrimPrefix(pair.Promoted().String(), "acme/"))
 		}
 	}
 	return strings.Join(words, " ")
@@ -114,5 +131,14 @@ func TestIsDowngrade(t *testing.T) {
 		present, promoted, _ := strings.Cut(tags, " ")
 		pairs := promotion.Pairs(app("prod", "web/a=app:"+present), app("dev", "web/a=app:"+promoted))
 		fixture.Same(t, tags, pairs[0].IsDowngrade(), want)
+	}
+}
+
+func TestIsBesideVersion(t *testing.T) {
+	for texts, want := range map[string]bool{
+		"eu 2.0-eu": true, "eu1 2.0-eu1": true, "2.0 2.0-eu": false, "2.0 v2.0": false, "9f8e7d6 sha-9f8e7d6": false, "us 2.0": false,
+	} {
+		text, tag, _ := strings.Cut(texts, " ")
+		fixture.Same(t, texts, promotion.IsBesideVersion(text, tag), want)
 	}
 }

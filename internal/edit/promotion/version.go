@@ -55,3 +55,12 @@ func (p Pair) NeedsDigest() bool {
 	isPinned := p.Target.Image.Digest != "" && !p.Restores
 	return promoted.Digest == "" && (isLoose || isPinned)
 }
+
+// IsBesideVersion reports whether a text is a part of a tag that does not say which release that is, as eu is of 2.0-eu.
+func IsBesideVersion(text, tag string) bool {
+	isPart := text != "" && text != tag && strings.Contains(tag, text)
+	return isPart && !releaseNumber.MatchString(text)
+}
+
+// releaseNumber matches a text with a number that stands alone or after a v, or with the start of a commit.
+var releaseNumber = regexp.MustCompile(`(^|[-_.])(v?\d+|[0-9a-f]{7,})([-_.]|$)`)

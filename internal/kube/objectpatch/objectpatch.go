@@ -4,6 +4,7 @@ package objectpatch
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -110,6 +111,9 @@ func syntaxError(name string, err error) error {
 
 // Contains reports whether a text stands in the patch.
 func (p Patch) Contains(text string) bool { return bytes.Contains(p.text, []byte(text)) }
+
+// Digest is the same for two patches with the same text.
+func (p Patch) Digest() [sha256.Size]byte { return sha256.Sum256(p.text) }
 
 // HasOperations reports whether the patch is a list of operations. Only those can move or copy a value, or rename a list item.
 func (p Patch) HasOperations() bool { return p.patchType == JSON }

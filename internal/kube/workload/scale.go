@@ -44,6 +44,14 @@ func IsAutoscaler(id manifest.ID) bool {
 	return name == horizontalAutoscaler || name == kedaAutoscaler
 }
 
+// MinimumField returns the path of the lower bound in an autoscaler.
+func MinimumField(autoscaler manifest.ID) string {
+	if autoscaler.Kind+"."+autoscaler.Group == kedaAutoscaler {
+		return "spec.minReplicaCount"
+	}
+	return "spec.minReplicas"
+}
+
 // ScaleOf returns the scale of a workload. The autoscalers are those of its namespace. One that targets the workload wins
 // over the replicas of the manifest.
 func ScaleOf(o manifest.Object, autoscalers []manifest.Object) Scale {

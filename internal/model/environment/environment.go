@@ -66,3 +66,17 @@ func NamesAll(text, other string) bool {
 	named := In(text)
 	return !slices.ContainsFunc(In(other), func(name string) bool { return !slices.Contains(named, name) })
 }
+
+// Marks returns the words of a path that name an environment, or that the name of an Application has, sorted. For shop-prod,
+// envs/prd/shop.yaml has the marks prod and shop.
+func Marks(application, path string) []string {
+	inName := Words(application)
+	marks := In(path)
+	for _, word := range Words(strings.TrimSuffix(strings.TrimSuffix(path, ".yaml"), ".yml")) {
+		if slices.Contains(inName, word) {
+			marks = append(marks, word)
+		}
+	}
+	slices.Sort(marks)
+	return slices.Compact(marks)
+}

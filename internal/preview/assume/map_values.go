@@ -51,8 +51,8 @@ func (m *Map) isUnreadValueFile(name string) bool {
 	return !isRead && mayHoldValues(m.Work.Tree, name) && !m.Ignores(name)
 }
 
-// sharedWith returns the layers that an unread value file probably has below it, by that file. If its path differs in one part
-// from that of an app's value file, these are the layers below that value file.
+// sharedWith returns the layers that probably go with an unread value file, by that file. If its path differs in one part
+// from that of an app's value file, these are other layers of that app.
 func (m *Map) sharedWith(unread []string) map[string][]string {
 	byShape := map[string][]string{}
 	for _, name := range unread {
@@ -64,8 +64,8 @@ func (m *Map) sharedWith(unread []string) map[string][]string {
 	for _, file := range slices.Sorted(maps.Keys(m.readers)) {
 		for _, shape := range shapesOf(file) {
 			for _, name := range byShape[shape] {
-				if lower, isAlike := m.layersBelow(file, name); isAlike {
-					shared[name] = append(shared[name], lower...)
+				if layers, isAlike := m.layersWith(file, name); isAlike {
+					shared[name] = append(shared[name], layers...)
 				}
 			}
 		}
@@ -82,10 +82,9 @@ func shapesOf(name string) (shapes []string) {
 	return shapes
 }
 
-// layersBelow returns the files that an unread file probably shares with the Helm sources that have a value file. It reports false if
-// there is no such source, or if the unread file seems to be for another chart or another program. It leaves out the files of
-// another environment: envs/prod/network.yaml does not come after envs/staging/image.yaml.
-func (m *Map) layersBelow(file, unread string) (lower []string, isAlike bool) {
+// layersWith returns the files that an unread file probably shares with the Helm sources that have a value file. It reports false if
+// there is no such source, or if the unread file seems to be for another chart or another program.
+func (m *Map) layersWith(file, unread string) (shared []string, isAlike bool) {
 	for _, reader := range m.readers[file] {
 		in := reader.Input
 		if in == nil || in.Tool != render.ToolHelm {
@@ -108,14 +107,38 @@ func (m *Map) layersBelow(file, unread string) (lower []string, isAlike bool) {
 		}
 		isAlike = true
 		if setsDefault {
-			lower = append(lower, defaults)
+			files = slices.Insert(files, 0, defaults)
+			at++
 		}
-		lower = append(lower, files[:at]...)
-		if at == 0 && isCommonTo(file, unread) {
-			lower = append(lower, file)
+		shared = append(shared, sharedLayers(reader.Pair.After.Name, files, at, unread)...)
+		if in.ValueFiles[0].Name == file && isCommonTo(file, unread) && environment.NamesAll(unread, file) {
+			shared = append(shared, file)
 		}
 	}
-	return group.Where(lower, func(below string) bool { return environment.NamesAll(unread, below) }), isAlike
+	return shared, isAlike
+}
+
+// sharedLayers returns those layers of an Application that another app would read, if that has an unread file in place of the layer
+// with the index at. The marks of the two paths tell:
+//   - green.yaml lacks a mark of blue.yaml, so it is for a sibling of shop-prod-blue. That reads each layer without the mark blue.
+//   - prod/contract.yaml has the marks of prod/expand.yaml, so it is a spare file of the same app. It shares no layer that has a mark.
+//
+// A file of one environment never shares that of another: envs/prod/network.yaml does not come after envs/staging/image.yaml.
+func sharedLayers(application string, layers []string, at int, unread string) (shared []string) {
+	ofLayer, ofUnread := environment.Marks(application, layers[at]), environment.Marks(application, unread)
+	apart := group.Where(ofLayer, func(mark string) bool { return !slices.Contains(ofUnread, mark) })
+	isOfSibling := len(apart) > 0
+	isSpare := slices.Equal(ofLayer, ofUnread)
+	mayBeOfAnyEnvironment := isOfSibling && len(environment.In(unread)) == 0
+	for i, layer := range layers {
+		isBeside := i < at || (isOfSibling && i > at)
+		isApart := slices.ContainsFunc(environment.Marks(application, layer), func(mark string) bool { return isSpare || slices.Contains(apart, mark) })
+		fitsEnvironment := mayBeOfAnyEnvironment || environment.NamesAll(unread, layer)
+		if isBeside && !isApart && fitsEnvironment {
+			shared = append(shared, layer)
+		}
+	}
+	return shared
 }
 
 // isCommonTo reports whether the name of a first value file says that another one in its folder comes after it.

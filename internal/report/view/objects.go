@@ -132,7 +132,14 @@ func (v View) FieldOrigin(o *objects.FieldOrigin) *report.Report {
 		r.Outcome = "-o wide lists " + finding.Count(more, "more key") + "."
 	}
 	for _, key := range shown {
-		r.Add(v.fieldKey(key, o.Field))
+		g := v.fieldKey(key, o.Field)
+		if key.Command == "" && o.Next == "" {
+			g.Line("No file can take an edit of it, so change it by hand.")
+		}
+		r.Add(g)
+	}
+	if o.Next != "" {
+		r.Next = append(r.Next, o.Next)
 	}
 	return r
 }
@@ -164,9 +171,7 @@ func (v View) fieldKey(key objects.FieldKey, field string) report.Group {
 	if key.NeedsFile {
 		g.Line("No own file of the app can take it. Other apps may read the file in this command.")
 	}
-	if key.Command == "" {
-		g.Line("No file can take an edit of it, so change it by hand.")
-	} else {
+	if key.Command != "" {
 		g.Commands = []finding.Advice{key.Command}
 	}
 	return g

@@ -21,7 +21,7 @@ type goal struct {
 	objectBefore, objectAfter map[string]any
 	shown                     map[string]any // It is Want.Shown.
 	template                  string
-	isInBulk                  bool
+	isInBulk, isExact         bool
 
 	// text is Before as a text, and changedText holds its lines that change. shareOf fills both on first use.
 	text, changedText string
@@ -38,7 +38,12 @@ func (w Want) Fields() []treediff.Change {
 	if w.Only != nil {
 		return w.Only
 	}
-	return withSplitMaps(treediff.ChangesToMake(asObject(w.Before), asObject(w.After)))
+	before, after := asObject(w.Before), asObject(w.After)
+	changes := withSplitMaps(treediff.ChangesToMake(before, after))
+	if w.IsExact {
+		return withWholeEmptied(changes, before, after)
+	}
+	return changes
 }
 
 // Without returns the wanted object without the changes of some fields.
@@ -62,7 +67,7 @@ func goalsOf(w Want) (goals []*goal) {
 
 // blankGoal returns a goal of the object that has no field yet.
 func (w Want) blankGoal() goal {
-	return goal{object: w.ID, objectBefore: asObject(w.Before), objectAfter: asObject(w.After), shown: w.Shown, template: w.Template}
+	return goal{object: w.ID, objectBefore: asObject(w.Before), objectAfter: asObject(w.After), shown: w.Shown, template: w.Template, isExact: w.IsExact}
 }
 
 // with returns a copy of a blank goal for one change.
@@ -125,8 +130,10 @@ func (g *goal) isMetBy(object map[string]any) bool {
 	found := valuesAt(object, g.Path)
 	wantsRemoval := treediff.IsAbsent(g.After)
 	if wantsRemoval {
-		hasContent := func(value any) bool { return !values.IsEmpty(value) }
-		return !slices.ContainsFunc(found, hasContent)
+		matters := func(value any) bool {
+			return !values.IsEmpty(value) || (g.isExact && value != nil && differsFromMissing(g.objectAfter, g.Path, value))
+		}
+		return !slices.ContainsFunc(found, matters)
 	}
 	return len(found) == 1 && g.isWantedValue(found[0])
 }
@@ -152,8 +159,16 @@ func (g *goal) isWantedValue(rendered any) bool {
 	}
 	// A quantity means the same as a number and as a string, as in cpu: 1 and cpu: "1".
 	areQuantities := kubefields.BothQuantities(itempath.Key(lastKeys(g.Path)), rendered, wanted)
-	isSameQuantity := areQuantities && fmt.Sprint(rendered) == fmt.Sprint(wanted)
+	isSameQuantity := areQuantities && fmt.Sprint(rendered) == fmt.Sprint(wanted) && !g.needsWantedType()
 	return isSameQuantity || values.Equal(rendered, wanted)
+}
+
+// needsWantedType reports whether it matters that the field is a number or a string, as wanted. It does in an exact object, since
+// minAvailable: "1" is not 1, except for a new amount of a resource.
+func (g *goal) needsWantedType() bool {
+	isAmount := slices.ContainsFunc(g.Path, func(step treediff.Step) bool { return step.Key == "resources" || step.Key == "hard" })
+	onlyTypeChanges := fmt.Sprint(g.Before) == fmt.Sprint(g.After)
+	return g.isExact && (onlyTypeChanges || !isAmount)
 }
 
 // lastKeys returns the steps of path after its last list item: resources.limits for containers[0].resources.limits. A path

@@ -62,6 +62,9 @@ type Want struct {
 	Template string
 	// Shown is Before with masks for secrets and random fields, or nil. The search copies no masked field into an override.
 	Shown map[string]any
+	// IsExact is true if the user has given After, and not only some fields. An empty map or list then differs from a missing field,
+	// unless the API server stores both alike.
+	IsExact bool
 }
 
 // Result holds the edits for each wanted object that can get all its fields.

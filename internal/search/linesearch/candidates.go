@@ -18,7 +18,7 @@ import (
 // object gives a new item its place.
 func (s state) candidatesFor(o manifest.Object, c treediff.Change, wanted map[string]any) []candidate {
 	if !treediff.IsScalar(c.Before) || !treediff.IsScalar(c.After) {
-		return slices.Concat(s.inManifests(o, c, wanted), s.removalsInKustomizations(o, c), s.newLiterals(o, c))
+		return slices.Concat(s.inManifests(o, c, wanted), s.inOperations(o, c, wanted), s.removalsInKustomizations(o, c), s.newLiterals(o, c))
 	}
 	if change, isImage := imageChangeOf(c); isImage {
 		return s.imageCandidates(o, c, change)
@@ -28,7 +28,9 @@ func (s state) candidatesFor(o manifest.Object, c treediff.Change, wanted map[st
 
 func (s state) byValue(o manifest.Object, c treediff.Change) []candidate {
 	old := fmt.Sprint(c.Before)
-	return byRank(scalarCandidates(o, c, s.documents(plainPart(old)), func(text string) (any, bool) { return c.After, text == old }))
+	written := s.generatedNames().writtenText(old)
+	replace := func(text string) (any, bool) { return c.After, text == old || text == written }
+	return byRank(scalarCandidates(o, c, s.documents(plainPart(old), plainPart(written)), replace))
 }
 
 // removalsInKustomizations returns the candidates that remove a scalar which no manifest has, such as a literal or a
@@ -69,8 +71,9 @@ func scalarCandidates(o manifest.Object, c treediff.Change, documents []*documen
 				continue
 			}
 			if shared := sharedSteps(d, leaf, c.Path); shared > 0 || len(text) >= shortestDistinct {
-				edited := d.set(leaf.At, typedLike(leaf.Value, value))
-				candidates = append(candidates, candidate{places: []place{edited}, rank: 2*shared + d.likeness(o.ID)})
+				for _, spelling := range spellingsFor(leaf.Value, value) {
+					candidates = append(candidates, candidate{places: []place{d.set(leaf.At, spelling)}, rank: 2*shared + d.likeness(o.ID)})
+				}
 			}
 		}
 	}
@@ -90,14 +93,15 @@ func replaceInEntry(name, text string, replace func(string) (any, bool)) (any, b
 	return nil, false
 }
 
-// typedLike keeps an amount such as "cpu: 2" a number.
-func typedLike(old, value any) any {
+// spellingsFor returns the ways to write a value in place of an old one, the likeliest first. An amount such as "cpu: 2" stays a
+// number, but a field that is to become a string needs the quotes.
+func spellingsFor(old, value any) []any {
 	read, _ := values.DecodeObject("", fmt.Append(nil, "a: ", value)) // Any other text stays as it is.
 	_, wasNumber := old.(json.Number)
 	if number, isNumber := read["a"].(json.Number); wasNumber && isNumber && number.String() == value {
-		return number
+		return []any{number, value}
 	}
-	return value
+	return []any{value}
 }
 
 // sharedSteps counts the last steps in which the path of a scalar equals that of a field. All steps count if a JSON patch points to

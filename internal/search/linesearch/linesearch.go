@@ -11,10 +11,12 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -64,7 +66,9 @@ const (
 	Own Access = iota
 	// Joint is for an own file that other apps read, which are all edited too.
 	Joint
-	// Shared is for a file that is not the app's own, that further apps read, or that is generated. The app's overlay may override it.
+	// Uncertain is for an own file that assumed apps read too. An edit that belongs there is refused, and goes to no other file.
+	Uncertain
+	// Shared is for a file that is not the app's own, that further known apps read, or that is generated. The app's overlay may override it.
 	Shared
 	// Closed is for a file that is never written, such as an encrypted one.
 	Closed
@@ -128,16 +132,22 @@ type state struct {
 	// wants holds all that the search is for, and copied the lists that its patches have copied so far.
 	wants  []keysearch.Want
 	copied []CopiedList
+	// written holds the places of the last edit.
+	written []place
 	// sources holds the Sources of the fields that have been changed so far.
 	sources []Source
 	// parsed caches the documents by their texts, and accesses the results of Access. All states of a search share both.
 	parsed   map[fileText]parsedText
 	accesses map[string]Access
+	// generatedNames looks for them on its first call.
+	generatedNames func() GeneratedNames
 }
 
 // start returns the state without edits.
 func (a *App) start(wants []keysearch.Want) state {
-	return state{App: a, objects: a.Objects, wants: wants, parsed: map[fileText]parsedText{}, accesses: map[string]Access{}}
+	s := state{App: a, objects: a.Objects, wants: wants, parsed: map[fileText]parsedText{}, accesses: map[string]Access{}}
+	s.generatedNames = sync.OnceValue(s.findGeneratedNames)
+	return s
 }
 
 // CheckSize returns an error if some objects have more than MaxFields wanted fields.
@@ -205,12 +215,14 @@ func (s state) with(option candidate) (state, error) {
 	maps.Copy(next.edited, s.edited)
 	maps.Copy(next.edited, option.created)
 	for _, p := range option.places {
+		p.edit.Value = s.generatedNames().Written(p.edit.Value)
 		text, err := p.write(next.text(p.file))
 		if err != nil {
 			return s, err
 		}
 		next.edited[p.file] = text
 	}
+	next.written = option.places
 	next.copied = slices.Concat(s.copied, option.copied)
 	return next, nil
 }
@@ -250,6 +262,20 @@ func (s state) blockedPlace(option candidate) *Place {
 		if s.access(p.file) >= Shared {
 			return new(p.describe())
 		}
+	}
+	return nil
+}
+
+// uncertainPlace returns the first place of the last edit whose file assumed apps read too, or nil.
+func (s state) uncertainPlace() *Place {
+	for _, p := range s.written {
+		if s.access(p.file) != Uncertain {
+			continue
+		}
+		if p.edit.Operation == valuesedit.Delete || treediff.IsScalar(p.value()) {
+			return new(p.describe())
+		}
+		return &Place{File: p.file}
 	}
 	return nil
 }

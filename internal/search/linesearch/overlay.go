@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
@@ -198,7 +199,7 @@ func (a attempt) namesInBase(own *document) (names []baseName) {
 	if manifests := a.manifestsOf(a.want.ID); len(manifests) > 0 {
 		names = append(names, baseName{manifests[0].metadata("name"), manifests[0].metadata("namespace")})
 	}
-	name := strings.TrimPrefix(a.withoutHash(a.want.ID.Name), kubefields.NestedString(own.Values, "namePrefix"))
+	name := strings.TrimPrefix(workload.WithoutHash(a.want.ID), kubefields.NestedString(own.Values, "namePrefix"))
 	name = strings.TrimSuffix(name, kubefields.NestedString(own.Values, "nameSuffix"))
 	return group.Once(append(names, baseName{name: name}, baseName{name, a.want.ID.Namespace}))
 }

@@ -49,7 +49,7 @@ func (a attempt) inPatch(patch *document) candidate {
 
 // set adds the edit that gives a path of the patch a value.
 func (w *patchWriter) set(at values.Path, value any) {
-	p := w.patch.set(at, w.withoutHashes(value))
+	p := w.patch.set(at, w.generatedNames().Written(value))
 	written, err := p.edit.Apply(w.written)
 	if err != nil {
 		w.result.err = cmp.Or(w.result.err, err)
@@ -72,6 +72,10 @@ func (w *patchWriter) writeBelow(at values.Path, steps int) {
 		w.writeWholeList(at)
 	case treediff.IsAbsent(w.change.After):
 		w.set(at, nil) // A null removes the field.
+	case values.IsEmpty(w.change.After) && len(kubefields.NestedMap(w.change.Before)) > 0: // A patch would merge the empty map.
+		for _, key := range values.Keys(kubefields.NestedMap(w.change.Before), nil) {
+			w.set(at.Key(key), nil)
+		}
 	default:
 		w.set(at, w.change.After)
 	}
@@ -120,7 +124,8 @@ const directive = "$patch"
 // of a kind that is not known, since that is often the list of its containers.
 func (w *patchWriter) replaceList(at values.Path, list treediff.Path, isKnownKind bool) {
 	items := treediff.At(w.expected, list)
-	if values.IsEmpty(items) {
+	wantsEmptyList := w.change.IsOfWholeList() && w.want.IsExact
+	if values.IsEmpty(items) && !wantsEmptyList {
 		w.set(at, nil)
 		return
 	}
@@ -129,7 +134,7 @@ func (w *patchWriter) replaceList(at values.Path, list treediff.Path, isKnownKin
 	switch {
 	case hasList:
 		w.set(at, valuesedit.AsWritten(items, rendered, written))
-	case values.IsEmpty(rendered):
+	case values.IsEmpty(rendered), values.IsEmpty(items):
 		w.set(at, items)
 	case isKnownKind:
 		w.result.copied = []CopiedList{{Object: w.want.ID, Field: list}}

@@ -79,6 +79,18 @@ func (s state) reach(ctx context.Context, want keysearch.Want, c treediff.Change
 	if a.want.Lacks(s.objects) == nil { // An earlier edit has set this field too.
 		return s, nil
 	}
+	next, miss := a.search(ctx)
+	if miss != nil {
+		return s, miss
+	}
+	if blocked := next.uncertainPlace(); blocked != nil {
+		return s, &Miss{Object: want.ID, Field: c.Path, Blocked: blocked}
+	}
+	return next, nil
+}
+
+// search is reach for a change that the object lacks. It takes an Uncertain file for one that may be written.
+func (a attempt) search(ctx context.Context) (state, *Miss) {
 	edited, option := a.whereItIsSet(ctx)
 	if edited != nil && !a.isLastResort(option) {
 		return edited.withSource(option, false), nil
@@ -93,10 +105,10 @@ func (s state) reach(ctx context.Context, want keysearch.Want, c treediff.Change
 		return edited.withSource(option, false), nil
 	}
 	if err := a.checkKustomizationForm(); err != nil {
-		return s, &Miss{Object: a.miss.Object, Field: a.miss.Field, OverlayErr: err}
+		return a.state, &Miss{Object: a.miss.Object, Field: a.miss.Field, OverlayErr: err}
 	}
 	a.miss.Blocked = cmp.Or(a.sharedOverlay(), a.miss.Blocked)
-	return s, a.miss
+	return a.state, a.miss
 }
 
 // withSource returns the state with the sources of one more field. The candidate would change the field in place, and can be empty.

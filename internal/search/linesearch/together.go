@@ -53,7 +53,7 @@ func (s state) withGuesses(wants []keysearch.Want) state {
 				continue
 			}
 			next, option, isWritten := s.newAttempt(want, c).withLikeliest()
-			if !isWritten {
+			if !isWritten || next.uncertainPlace() != nil {
 				continue
 			}
 			s = next
