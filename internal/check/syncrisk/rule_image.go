@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -23,18 +24,33 @@ func newImages(c change) (risks []Risk) {
 			if slices.Contains(was[container], image) {
 				continue
 			}
-			detail := image
+			risk := newRisk(Image, image, "")
 			if len(gone) > 0 {
-				detail = gone[0] + " → " + image
+				risk.Detail = gone[0] + " → " + image
+				risk.NewVersion = newVersion(gone[0], image)
 				gone = gone[1:]
 			}
-			if !listed[detail] {
-				listed[detail] = true
-				risks = append(risks, newRisk(Image, detail, ""))
+			if !listed[risk.Detail] {
+				listed[risk.Detail] = true
+				risks = append(risks, risk)
 			}
 		}
 	}
 	return risks
+}
+
+// newVersion returns the NewVersion of a change from one image to another, or "" if only the name changes.
+func newVersion(old, image string) string {
+	const shortDigest = len("sha256:") + 12
+	before, _ := workload.ParseImage(old) // An invalid image has no version.
+	after, _ := workload.ParseImage(image)
+	switch {
+	case after.Tag != before.Tag && after.Tag != "":
+		return after.Tag
+	case after.Digest != before.Digest:
+		return after.Digest[:min(len(after.Digest), shortDigest)]
+	}
+	return ""
 }
 
 // Images returns the images of an object, sorted and each once.

@@ -1,12 +1,10 @@
 package appedit
 
 import (
-	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 )
@@ -147,20 +145,5 @@ func TestOverrideMessage(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			fixture.Same(t, "the message", overrideMessage(append([]string{"shop/web"}, tc.apps...), tc.clauses, "", tc.tag, tc.reason), tc.want)
 		})
-	}
-}
-
-func TestNewTagIn(t *testing.T) {
-	digest := "@sha256:" + strings.Repeat("a", 64)
-	for _, tc := range []struct{ path, before, after, want string }{
-		{"containers[0].image", "host:5000/shop:1", "host:5000/shop:2.4.0", "2.4.0"},
-		{"containers[0].image", "shop", "shop:2" + digest, "2"},
-		{"containers[0].image", "shop:2", "shop:2" + digest, "sha256:aaaaaaaaaaaa"},
-		{"containers[0].image", "shop:2", "host:5000/shop:2", ""},
-		{"containers[0].image", "shop:2", "host:5000/shop", ""},
-		{"containers[0].image", "shop:1", "shop:***", ""},
-		{"data.address", "db:1", "db:2", ""},
-	} {
-		fixture.Same(t, tc.after, newTagIn(result.Field{Path: tc.path, Before: strconv.Quote(tc.before), After: strconv.Quote(tc.after)}), tc.want)
 	}
 }

@@ -9,7 +9,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -79,8 +78,8 @@ func summarize(clauses []valuesedit.Clause, target string, most int) string {
 	return strings.ToUpper(text[:1]) + text[1:]
 }
 
-// newTag returns the tag that the edit gives each image that it changes, or the start of the digest if the tag stays. It returns ""
-// unless there is exactly one. The preview has masked any secret.
+// newTag returns the version that the edit gives each image that it replaces. It returns "" unless there is exactly one, and that
+// is no secret.
 func (e *Edits) newTag() string {
 	if e.Effect == nil {
 		return ""
@@ -88,8 +87,10 @@ func (e *Edits) newTag() string {
 	var tags []string
 	for _, a := range e.Effect.Apps {
 		for _, o := range a.Objects {
-			for _, field := range o.Fields {
-				if tag := newTagIn(field); tag != "" && (!e.hasEarlierCommits || e.writes(tag)) {
+			for _, risk := range o.Risks {
+				tag := risk.NewVersion
+				isShown := tag != "" && strings.Contains(risk.Detail, tag)
+				if isShown && (!e.hasEarlierCommits || e.writes(tag)) {
 					tags = append(tags, tag)
 				}
 			}
@@ -99,24 +100,6 @@ func (e *Edits) newTag() string {
 		return ""
 	}
 	return tags[0]
-}
-
-// imageVersion matches the JSON of an image, which can be shortened. It captures the tag, and the start of the digest.
-var imageVersion = regexp.MustCompile(`^"[\w./:-]+?(?::(\w[\w.-]*))?(?:@(sha\d+:[0-9a-f]{12})|"$)`)
-
-// newTagIn returns the new tag or digest if a changed field is an image, or else "".
-func newTagIn(field result.Field) string {
-	before, after := imageVersion.FindStringSubmatch(field.Before), imageVersion.FindStringSubmatch(field.After)
-	isImage := strings.HasSuffix(field.Path, ".image") && before != nil && after != nil
-	switch {
-	case !isImage:
-		return ""
-	case after[1] != before[1] && after[1] != "":
-		return after[1]
-	case after[2] != before[2]:
-		return after[2]
-	}
-	return ""
 }
 
 // writes reports whether the edit adds a text to one of its files.
