@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -69,7 +70,7 @@ func TestCurrentReleases(t *testing.T) {
 			}
 			run(fmt.Sprintf(`^%d of %[1]d apps committed.*\(%d of %[1]d proven equal, Helm v4`, apps[tag], proven),
 				"migrate", "--with-artifacts", "-f", shared.Release(t, tag, "applications.yaml"), "--backup=none", verify)
-			run("^PASSED", "validate", "--skip-charts")
+			run("^PASSED", "validate", "--skip-charts="+strconv.FormatBool(charts == ""))
 			if i+1 == len(tags) {
 				return
 			}
