@@ -236,8 +236,23 @@ func changedKeys(before, after map[string]any) (changes []argoapps.Change) {
 		for _, leaf := range values.Leaves(values.At(after, key), key) {
 			changes = append(changes, argoapps.Change{Key: leaf.Path, Value: leaf.Value})
 		}
+		emptied := emptiedAbove(after, key)
+		isListed := func(c argoapps.Change) bool { return slices.Equal(c.Key, emptied) }
+		if emptied != nil && !slices.ContainsFunc(changes, isListed) {
+			changes = append(changes, argoapps.Change{Key: emptied, Value: map[string]any{}}) // The map would go with its last key.
+		}
 	}
 	return changes
+}
+
+// emptiedAbove returns the key of an empty map that the values have above a key, or nil.
+func emptiedAbove(after map[string]any, key values.Path) values.Path {
+	for depth := 1; depth < len(key); depth++ {
+		if entries, isMap := values.At(after, key[:depth]).(map[string]any); isMap && len(entries) == 0 {
+			return key[:depth]
+		}
+	}
+	return nil
 }
 
 // checkPlaced returns an error unless the edited files give the templates the wanted values at each changed key, and leave the

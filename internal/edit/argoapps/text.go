@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/anchors"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
@@ -142,10 +143,10 @@ func (e *editor) editValues(name string, text []byte, below values.Path, changes
 	if err != nil {
 		return nil, err
 	}
-	var assignments []Change
+	assignments := group.Where(changes, func(c Change) bool { return !treediff.IsAbsent(c.Value) })
 	for _, c := range changes {
-		if !treediff.IsAbsent(c.Value) {
-			assignments = append(assignments, c)
+		overwrites := func(other Change) bool { return c.Key.HasPrefix(other.Key) }
+		if !treediff.IsAbsent(c.Value) || slices.ContainsFunc(assignments, overwrites) {
 			continue
 		}
 		text, err = rawvalues.Remove(parsed, text, slices.Concat(below, c.Key))

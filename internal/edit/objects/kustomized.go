@@ -159,8 +159,8 @@ func (w wantedObject) fitsOverlay(ctx context.Context, scope argoapps.Scope) boo
 // withBuiltNames returns the wanted object with the hash in each new reference to a generated ConfigMap or Secret. So the user can
 // name such an object with or without its hash.
 func (w wantedObject) withBuiltNames(ctx context.Context) wantedObject {
-	if names := w.app.generatedNames(ctx); len(names) > 0 && w.refusal == "" {
-		w.want.After = names.Built(w.want.Before, w.want.After)
+	if references := linesearch.NewReferences(w.want.Before, w.want.After); len(references) > 0 {
+		w.want.After = w.app.generatedNames(ctx).Built(w.want.After, references)
 	}
 	return w
 }

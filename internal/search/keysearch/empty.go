@@ -20,25 +20,38 @@ import (
 // field is empty or missing afterwards. An edit that removes the last entry can leave either.
 func withWholeEmptied(changes []treediff.Change, before, after map[string]any) (whole []treediff.Change) {
 	for _, c := range changes {
-		parent := parentOf(c.Path)
-		isEmptied := len(parent) > 0 && values.IsEmpty(treediff.At(after, parent))
-		if !isEmptied {
+		field := emptiedBy(c, after)
+		switch {
+		case field == nil:
 			whole = append(whole, c)
-			continue
-		}
-		var empty any = map[string]any{}
-		if treediff.IsItem(c.Path) {
-			empty = []any{}
-		}
-		if differsFromMissing(after, parent, empty) {
-			c = treediff.Change{Path: parent, Before: treediff.At(before, parent), After: treediff.At(after, parent)}
-		}
-		isRepeated := slices.ContainsFunc(whole, func(other treediff.Change) bool { return isSamePath(other.Path, parent) })
-		if !isRepeated {
-			whole = append(whole, c)
+		case !slices.ContainsFunc(whole, func(other treediff.Change) bool { return isSamePath(other.Path, field) }):
+			whole = append(whole, treediff.Change{Path: field, Before: treediff.At(before, field), After: treediff.At(after, field)})
 		}
 	}
 	return whole
+}
+
+// emptiedBy returns the field that a change leaves empty or missing in the wanted object, if that difference matters. It also matters
+// if the field is the only content of one for which it does, as matchLabels is of a selector. It returns nil otherwise.
+func emptiedBy(c treediff.Change, after map[string]any) treediff.Path {
+	field := parentOf(c.Path)
+	if len(field) > 0 && treediff.IsAbsent(treediff.At(after, field)) { // A list goes with its items.
+		if differsFromMissing(after, field, []any{}) && !values.IsEmpty(treediff.At(after, parentOf(field))) {
+			return field
+		}
+		field = parentOf(field)
+	}
+	for around := field; len(around) > 0 && isHollow(treediff.At(after, around)); around = parentOf(around) {
+		if differsFromMissing(after, around, treediff.At(after, around)) && values.IsEmpty(treediff.At(after, field)) {
+			return field
+		}
+	}
+	return nil
+}
+
+// isHollow reports whether a value is empty, or is a map that has only such values.
+func isHollow(value any) bool {
+	return !slices.ContainsFunc(values.Leaves(value, nil), func(leaf values.Leaf) bool { return !values.IsEmpty(leaf.Value) })
 }
 
 func isSamePath(a, b treediff.Path) bool { return itempath.String(a) == itempath.String(b) }

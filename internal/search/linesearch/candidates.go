@@ -28,7 +28,7 @@ func (s state) candidatesFor(o manifest.Object, c treediff.Change, wanted map[st
 
 func (s state) byValue(o manifest.Object, c treediff.Change) []candidate {
 	old := fmt.Sprint(c.Before)
-	written := s.generatedNames().writtenText(old)
+	written := fmt.Sprint(s.withoutHashes(old))
 	replace := func(text string) (any, bool) { return c.After, text == old || text == written }
 	return byRank(scalarCandidates(o, c, s.documents(plainPart(old), plainPart(written)), replace))
 }

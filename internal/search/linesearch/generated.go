@@ -2,12 +2,13 @@ package linesearch
 
 import (
 	"cmp"
-	"maps"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
@@ -41,9 +42,15 @@ func WithNamesOf(earlier, later []manifest.Text) []manifest.Text {
 	return later
 }
 
-// GeneratedNames has the name in the generator of each generated ConfigMap and Secret, by the name that Kustomize gives it. A file
-// has to use the former, since a name with its hash would no longer follow the data.
-type GeneratedNames map[string]string
+// GeneratedNames holds the generated ConfigMaps and Secrets of an app.
+type GeneratedNames []generatedName
+
+// generatedName is an object as Kustomize names it, with the name of its generator. A file has to use the latter, since a name with
+// its hash would no longer follow the data.
+type generatedName struct {
+	manifest.ID
+	generator string
+}
 
 // GeneratedNames returns those of the app's objects.
 func (a *App) GeneratedNames() GeneratedNames { return a.start(nil).generatedNames() }
@@ -54,7 +61,7 @@ func (s state) findGeneratedNames() GeneratedNames {
 		id, isGenerated := generatedID(text)
 		isNamed := func(m place) bool { return m.metadata("name") == id.Name }
 		if isGenerated && !slices.ContainsFunc(s.manifestsOf(id), isNamed) { // A manifest can have been built by Kustomize elsewhere.
-			names[id.Name] = s.generatorOf(workload.WithoutHash(id))
+			names = append(names, generatedName{ID: id, generator: s.generatorOf(workload.WithoutHash(id))})
 		}
 	}
 	return names
@@ -85,46 +92,56 @@ func (s state) generatorOf(name string) (longest string) {
 	return cmp.Or(longest, name)
 }
 
-// Written returns a value with the name of its generator in place of each generated name, also inside a longer string.
-func (g GeneratedNames) Written(value any) any {
-	if len(g) == 0 {
+// anyHash matches a text that can have a generated name.
+var anyHash = regexp.MustCompile(`-` + kustomize.NameHash + `\b`)
+
+// withoutHashes is GeneratedNames.Written. Most values have no hash, and then it does not look for the app's generators.
+func (s state) withoutHashes(value any) any {
+	if !anyHash.MatchString(fmt.Sprint(value)) {
 		return value
 	}
+	return s.generatedNames().Written(value)
+}
+
+// Written returns a value with the name of its generator in place of each generated name, also inside a longer string.
+func (g GeneratedNames) Written(value any) any {
 	return values.Rewrite(map[string]any{"": value}, func(_ values.Path, inner any) (any, bool) {
-		if text, isText := inner.(string); isText {
-			return g.writtenText(text), true
+		text, isText := inner.(string)
+		if !isText {
+			return inner, true
 		}
-		return inner, true
+		for _, name := range g {
+			text = strings.ReplaceAll(text, name.Name, name.generator)
+		}
+		return text, true
 	})[""]
 }
 
-func (g GeneratedNames) writtenText(text string) string {
-	for _, built := range slices.Sorted(maps.Keys(g)) {
-		text = strings.ReplaceAll(text, built, g[built])
-	}
-	return text
+// dataReference matches the end of the path of a field that names a ConfigMap or a Secret. It captures the word for a ConfigMap.
+var dataReference = regexp.MustCompile(`\.(?:secretName|(?:(configMap)|secret)(?:KeyRef|Ref)?\.name|imagePullSecrets\[\d+\]\.name)$`)
+
+// NewReferences returns the fields of a wanted object that get the name of a ConfigMap or a Secret.
+func NewReferences(before, after map[string]any) []itempath.Leaf {
+	return group.Where(itempath.Leaves(after, nil), func(leaf itempath.Leaf) bool {
+		return dataReference.MatchString(leaf.At.String()) && !values.Equal(treediff.At(before, leaf.Path), leaf.Value)
+	})
 }
 
-// Built returns an object in which each new reference to a generator's name has the generated name, as it will after a build.
-func (g GeneratedNames) Built(before, after map[string]any) map[string]any {
-	built := values.Copy(after)
-	for _, leaf := range itempath.Leaves(after, nil) {
-		if !refersToData(leaf.At) || values.Equal(treediff.At(before, leaf.Path), leaf.Value) {
-			continue
-		}
-		for _, name := range slices.Sorted(maps.Keys(g)) {
-			if leaf.Value == g[name] || leaf.Value == name[:strings.LastIndex(name, "-")] {
-				kubefields.NestedMap(values.At(built, leaf.At[:len(leaf.At)-1]))[leaf.At[len(leaf.At)-1].Key] = name
+// Built returns an object in which some of its NewReferences have the generated name, as they will after a build.
+func (g GeneratedNames) Built(object map[string]any, references []itempath.Leaf) map[string]any {
+	built := values.Copy(object)
+	for _, field := range references {
+		isOfConfigMap := dataReference.FindStringSubmatch(field.At.String())[1] != ""
+		for _, name := range g {
+			hasName := field.Value == name.generator || field.Value == workload.WithoutHash(name.ID)
+			if hasName && isOfConfigMap == (name.Kind == "ConfigMap") {
+				last := len(field.At) - 1
+				kubefields.NestedMap(values.At(built, field.At[:last]))[field.At[last].Key] = name.Name
 			}
 		}
 	}
 	return built
 }
-
-// dataReference matches the end of the path of a field that names a ConfigMap or a Secret.
-var dataReference = regexp.MustCompile(`\.(secretName|(configMap|secret)(KeyRef|Ref)?\.name|imagePullSecrets\[\d+\]\.name)$`)
-
-func refersToData(field values.Path) bool { return dataReference.MatchString(field.String()) }
 
 // newLiterals returns the candidates that give a generated ConfigMap a new key, one for each list of literals that can be its own.
 func (s state) newLiterals(o manifest.Object, c treediff.Change) (candidates []candidate) {

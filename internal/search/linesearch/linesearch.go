@@ -215,7 +215,7 @@ func (s state) with(option candidate) (state, error) {
 	maps.Copy(next.edited, s.edited)
 	maps.Copy(next.edited, option.created)
 	for _, p := range option.places {
-		p.edit.Value = s.generatedNames().Written(p.edit.Value)
+		p.edit.Value = s.withoutHashes(p.edit.Value)
 		text, err := p.write(next.text(p.file))
 		if err != nil {
 			return s, err

@@ -49,7 +49,7 @@ func (a attempt) inPatch(patch *document) candidate {
 
 // set adds the edit that gives a path of the patch a value.
 func (w *patchWriter) set(at values.Path, value any) {
-	p := w.patch.set(at, w.generatedNames().Written(value))
+	p := w.patch.set(at, w.withoutHashes(value))
 	written, err := p.edit.Apply(w.written)
 	if err != nil {
 		w.result.err = cmp.Or(w.result.err, err)
