@@ -20,7 +20,7 @@ type Risk struct {
 	Condition string `json:"condition,omitempty"`
 	// Paths holds the fields that the API server refuses. Once they are masked, they become the Detail.
 	Paths []values.Path `json:"-"`
-	// NewVersion is the tag that a replaced image gets, or the start of its digest if the tag stays. Unlike Detail, it is never masked.
+	// NewVersion is the tag that a replaced image gets, or the start of its digest if the tag stays. Show it only if the masked Detail has it.
 	NewVersion string `json:"-"`
 }
 

@@ -40,6 +40,9 @@ func hideInEntry(a *result.App, secrets mask.Contents) {
 		for i, r := range risks {
 			risks[i].Paths = nil
 			risks[i].Detail = secrets.HideTokens(r.Detail)
+			if risks[i].Detail != r.Detail {
+				risks[i].NewVersion = "" // It is a part of the Detail.
+			}
 			risks[i].Reason = secrets.HideTokens(r.Reason)
 			risks[i].Next = r.Next.Map(secrets.HideTokens)
 			risks[i].Condition = secrets.HideTokens(r.Condition)
