@@ -55,7 +55,7 @@ type UnreadKey struct {
 // for all. If an earlier run of the same command committed the edit but did not finish (see Unfinished), EditApps returns
 // the result of FinishEdit.
 func EditApps(ctx context.Context, repo Repo, names []string, request EditRequest) (*Edits, error) {
-	if unfinished := Unfinished(ctx, repo.Head, request.Command); unfinished != nil {
+	if unfinished := Unfinished(ctx, repo.Head, request.Command); unfinished != nil && !needsSecondEdit(repo.Head, request) {
 		return FinishEdit(ctx, repo, unfinished, request)
 	}
 	var each []AppEdit

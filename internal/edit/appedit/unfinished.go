@@ -16,8 +16,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
@@ -134,6 +137,23 @@ func Unfinished(ctx context.Context, repo *gitrepo.Repo, command string) []strin
 	}
 	slices.Sort(apps)
 	return slices.Compact(apps)
+}
+
+// needsSecondEdit reports whether the repeat of an unfinished edit has to make it again, because a rebase has brought a new managed
+// file. A followed list then takes over the platform's change. An edit that could change a second item or key is not made again.
+func needsSecondEdit(repo *gitrepo.Repo, request EditRequest) bool {
+	isIndex := func(step treediff.Step) bool { return step.IsIndex }
+	hasIndex := func(item valuesedit.ItemEdit) bool { return slices.ContainsFunc(item.Path, isIndex) }
+	if len(request.Rename) > 0 || slices.ContainsFunc(request.Items, hasIndex) {
+		return false
+	}
+	note := readUnfinished(repo, request.Command)
+	maps.DeleteFunc(note.Files, func(file, _ string) bool {
+		place, _ := layout.Parse(file)
+		valueFile, _ := place.(layout.Values)
+		return valueFile.Layer != layout.Managed
+	})
+	return !note.hasFilesIn(repo)
 }
 
 // HasFailed reports whether the last edit in the clone was begun by the given command, and has not succeeded.
