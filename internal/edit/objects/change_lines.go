@@ -72,7 +72,7 @@ func (a *appChange) searchLines(ctx context.Context, wanted []wantedObject, shar
 	for _, w := range wanted {
 		var missed []treediff.Path
 		for _, miss := range group.Where(result.Misses, func(miss linesearch.Miss) bool { return miss.Object == w.Object.ID }) {
-			field := w.missed(miss.Field, mask.HideInSentence(a.files.Secrets, a.whyNoLine(miss)))
+			field := w.missed(miss.Field, mask.HideInSentence(a.files.Secrets, a.whyNoLine(ctx, w, miss)))
 			if miss.Blocked != nil {
 				field.Nameable = group.Where([]argoapps.Place{a.blockedPlace(miss)}, argoapps.Place.CanBeNamed)
 			}
@@ -111,7 +111,7 @@ func (a *appChange) describeFields(w wantedObject) {
 	}
 }
 
-func (a *appChange) whyNoLine(miss linesearch.Miss) string {
+func (a *appChange) whyNoLine(ctx context.Context, w wantedObject, miss linesearch.Miss) string {
 	switch {
 	case miss.Blocked != nil && miss.OverlayErr != nil:
 		cause, _, _ := strings.Cut(miss.OverlayErr.Error(), ";")
@@ -124,6 +124,10 @@ func (a *appChange) whyNoLine(miss linesearch.Miss) string {
 		return fmt.Sprintf("the search stopped after %d renders; edit %s by hand", linesearch.MaxRenders, a.Argo.Source())
 	case miss.Err != nil:
 		return miss.Err.Error()
+	}
+	wanted := treediff.At(w.want.After, miss.Field)
+	if !treediff.IsAbsent(wanted) && !values.Equal(wanted, a.generatedNames(ctx).Written(wanted)) {
+		return "the value has the hash of a generated name, which Kustomize would not renew there; refer to the object, as with valueFrom or a volume"
 	}
 	return fmt.Sprintf("no line of %s gives it this value; %s, so edit that by hand", a.Argo.Source(), a.Argo.WhyNoLine())
 }
