@@ -64,13 +64,20 @@ func TestRebasedRequestOfValuesRepo(t *testing.T) {
 	s.mustType("git -C ../origin.git grep 'replicas: 3' main -- env/values/blog/web")
 }
 
+// newSiteWithBrokenRelease returns a site whose last pushed commit takes app0 from web:1 to web:2.
+func newSiteWithBrokenRelease(t *testing.T) *editSite {
+	t.Helper()
+	site := newPlainSite(t)
+	site.mustType("printf 'replicas: 2\\nargs: []\\nresources: {}\\nimage: web:1\\n' >chart/app0.yaml && git commit -qam Good")
+	site.mustType("sed -i.old s/web:1/web:2/ chart/app0.yaml && rm chart/app0.yaml.old && git commit -qam Broken && git push -q")
+	return site
+}
+
 // The way back is typed again after its push has failed. HEAD~1 then names the broken release.
 func TestRepeatedWayBack(t *testing.T) {
 	t.Parallel()
 	const command = "kubectl apl set image --from app0@HEAD~1 --app app0 --push"
-	site := newPlainSite(t)
-	site.mustType("printf 'replicas: 2\\nargs: []\\nresources: {}\\nimage: web:1\\n' >chart/app0.yaml && git commit -qam Good")
-	site.mustType("sed -i.old s/web:1/web:2/ chart/app0.yaml && rm chart/app0.yaml.old && git commit -qam Broken && git push -q")
+	site := newSiteWithBrokenRelease(t)
 	for name, colleague := range map[string]string{"at once": "", "after a pull that merges its file": "{ echo '# Note.'; git show HEAD:chart/app0.yaml; } >chart/app0.yaml"} {
 		t.Run(name, func(t *testing.T) {
 			s := site.copy(t)
@@ -85,6 +92,24 @@ func TestRepeatedWayBack(t *testing.T) {
 			s.mustType("git -C ../origin.git log -1 --format=%s main | grep '^Set image of app0 to 1 from app0@'")
 		})
 	}
+}
+
+// The way back is committed, and typed again to push it or to look at it. HEAD~1 has moved, and no run has failed.
+func TestWayBackOverUnpushedOne(t *testing.T) {
+	t.Parallel()
+	const command = "kubectl apl set image --app app0 --from app0@"
+	s := newSiteWithBrokenRelease(t)
+	s.mustType("git tag broken")
+	s.mustType(command + "HEAD~1 --write")
+	for _, rest := range []string{"HEAD~1", "HEAD~1 --push", "main^ --write"} {
+		if code, report := s.typeLine(command + rest); code == 0 || !strings.Contains(report, "has gone back already") {
+			t.Errorf("%s: exit %d:\n%s", rest, code, report)
+		}
+	}
+	s.mustType(command + "broken~1 --push")
+	s.mustType("git -C ../origin.git grep web:1 main -- chart/app0.yaml")
+	s.mustType(command + "HEAD~1 --write")
+	s.mustType("git grep web:2 HEAD -- chart/app0.yaml")
 }
 
 // A repeat does not push a commit that the user has rebased onto one on which its test fails.

@@ -161,6 +161,10 @@ func (o *setOptions) run(ctx context.Context, args []string) error {
 		}
 		defer found.Close()
 		request.FromPast, err = releases.ImagesAt(ctx, found.Apps, request.From, found.request.Detector)
+		if err == nil {
+			clone, _ := o.OpenRepo() // A write reports the error.
+			err = request.FromPast.CheckNotRepeated(ctx, clone, request.From)
+		}
 		if err != nil {
 			return fmt.Errorf("--from: %w", err)
 		}
