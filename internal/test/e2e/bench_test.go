@@ -11,13 +11,14 @@ import (
 // The benchmarks of bin/apl-controller need an API server, but no Argo CD. Each runs once, whatever b.N is.
 
 // BenchmarkControllerLatency measures the time from the operator's first write until git has the commit, with default
-// flags. The operator changes all apps.
+// flags, and the CPU that such a round costs. The operator changes all apps.
 //
 //bench:bound
 func BenchmarkControllerLatency(b *testing.B) {
 	const apps, trials, maxSeconds = 50, 5, 10
 	f := startBench(b, apps, true)
 	var seconds []float64
+	cpuBefore := f.metric("process_cpu_seconds_total")
 	for range trials {
 		began := time.Now()
 		pushed := f.change(apps)
@@ -25,7 +26,8 @@ func BenchmarkControllerLatency(b *testing.B) {
 		f.settle()
 	}
 	slices.Sort(seconds)
-	report(b, map[string]float64{"s-median": seconds[trials/2], "s-longest": seconds[trials-1]})
+	cpu := (f.metric("process_cpu_seconds_total") - cpuBefore) / trials
+	report(b, map[string]float64{"s-median": seconds[trials/2], "s-longest": seconds[trials-1], "cpu-s-round": cpu})
 	if seconds[trials-1] > maxSeconds {
 		b.Errorf("a commit took %.1f s, want at most %d", seconds[trials-1], maxSeconds)
 	}
