@@ -140,7 +140,8 @@ func (r *reviser) replace(parent region) {
 	inFlow := parent.value.Style&yamlv3.FlowStyle != 0
 	staysInline := inFlow || (n.Style&yamlv3.FlowStyle != 0 && len(n.Content) > 0)
 	isEmptied := r.value != nil && IsEmpty(r.value) && len(n.Content) > 0 // The brackets then stand on the line of the key.
-	if own.to >= 0 && (collection(r.value) || isEmptied) && !staysInline {
+	becomesCollection := collection(r.value) || isEmptied
+	if own.to >= 0 && becomesCollection && !staysInline {
 		r.rewrite(parent, own)
 	}
 	lacksValue := n.Kind == yamlv3.ScalarNode && n.Value == "" && n.Style == 0

@@ -270,10 +270,9 @@ func (e *Edits) preview(ctx context.Context, repo Repo, request EditRequest) err
 	if err != nil {
 		return err
 	}
-	hasEarlierCommits := base != ""
-	e.hasEarlierCommits = hasEarlierCommits
-	e.Override.repeatsPush = hasEarlierCommits && isUnpushedEdit(ctx, repo.Head, request.Command)
-	hasEffect := e.ChangesValues() || hasEarlierCommits
+	e.hasEarlierCommits = base != ""
+	e.Override.repeatsPush = e.hasEarlierCommits && isUnpushedEdit(ctx, repo.Head, request.Command)
+	hasEffect := e.ChangesValues() || e.hasEarlierCommits
 	if e.Refused() || !hasEffect {
 		return nil
 	}
@@ -281,7 +280,7 @@ func (e *Edits) preview(ctx context.Context, repo Repo, request EditRequest) err
 	if err != nil {
 		return err
 	}
-	if err := e.refuseOthers(ctx, repo, request, hasEarlierCommits); err != nil {
+	if err := e.refuseOthers(ctx, repo, request, e.hasEarlierCommits); err != nil {
 		return err
 	}
 	if e.Refused() {
@@ -290,7 +289,7 @@ func (e *Edits) preview(ctx context.Context, repo Repo, request EditRequest) err
 	}
 	// OnlyImmutable means that changes of immutable fields are the only problem.
 	onlyImmutable := e.Effect.OnlyImmutable()
-	e.judge(ctx, hasEarlierCommits, request.AllowImmutable)
+	e.judge(ctx, e.hasEarlierCommits, request.AllowImmutable)
 	if e.Refused() {
 		e.NeedsNewObjects = onlyImmutable && !request.AllowImmutable
 		return ctx.Err()

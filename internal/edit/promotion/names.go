@@ -50,7 +50,9 @@ type plainImage struct {
 // the name of an official image, so only the folder library shows a mirror of such an image.
 func (p plainImage) mirrors(other plainImage) bool {
 	isElsewhere := p.host != "" && p.host != other.host
-	return isElsewhere && strings.HasSuffix(p.path, "/"+other.path) && (p.isOfficial || !other.isOfficial)
+	isBelowFolders := strings.HasSuffix(p.path, "/"+other.path)
+	mayBeVendorBuild := other.isOfficial && !p.isOfficial
+	return isElsewhere && isBelowFolders && !mayBeVendorBuild
 }
 
 // plainImage returns the name of an image without the words for the two apps' environments, unless it has no others. It finds the

@@ -142,9 +142,10 @@ func (m matcher) pairByName(target Container, partners []Container) Pair {
 // on purpose, unless one of the source's unpaired containers may be the same under another name.
 func (m matcher) pairByImage(target Container, unpaired []Container) Pair {
 	candidates := m.withImageOf(target, m.source.Containers)
-	// A job that runs psql says nothing about the version of a database.
+	canTakeTag := m.mayPairByImage(target)
 	canGiveTag := func(c Container) bool {
-		return m.mayPairByImage(target) && m.mayPairByImage(c) && (target.RunsOnce || !c.RunsOnce)
+		isJobForServer := c.RunsOnce && !target.RunsOnce // A job that runs psql says nothing about the version of a database.
+		return canTakeTag && m.mayPairByImage(c) && !isJobForServer
 	}
 	partners := group.Where(candidates, canGiveTag)
 	if len(partners) > 0 && haveOneVersion(candidates) && haveOneVersion(m.withImageOf(target, m.target.Containers)) {

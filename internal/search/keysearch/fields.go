@@ -131,7 +131,11 @@ func (g *goal) isMetBy(object map[string]any) bool {
 	wantsRemoval := treediff.IsAbsent(g.After)
 	if wantsRemoval {
 		matters := func(value any) bool {
-			return !values.IsEmpty(value) || (g.isExact && value != nil && differsFromMissing(g.objectAfter, g.Path, value))
+			if !values.IsEmpty(value) {
+				return true
+			}
+			mayDifferFromMissing := g.isExact && value != nil
+			return mayDifferFromMissing && differsFromMissing(g.objectAfter, g.Path, value)
 		}
 		return !slices.ContainsFunc(found, matters)
 	}
