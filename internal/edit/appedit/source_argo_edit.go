@@ -123,23 +123,6 @@ func (r Repo) wantedValues(ctx context.Context, a App, request valuesedit.Reques
 	return wanted, applied, nil
 }
 
-// applyToMerged is like apply, on a text that has the values of all layers.
-func applyToMerged(ctx context.Context, a App, request valuesedit.Request) (_ App, _ *valuesedit.Edit, err error) {
-	text := []byte{} // An empty map would be written as {}, and all that is added to it on the same line.
-	if supplied := a.Supplied(); len(supplied) > 0 {
-		text, err = values.Marshal(supplied)
-		if err != nil {
-			return App{}, nil, err
-		}
-	}
-	a.Layers = []Layer{{File: a.EditFile, Text: text}}
-	wanted, applied, err := apply(ctx, a, request)
-	if inText, hasPlace := errors.AsType[*values.Error](err); hasPlace && inText.Name == a.EditFile {
-		return App{}, nil, errors.New(inText.Message) // No file has that line.
-	}
-	return wanted, applied, err
-}
-
 // placeInStack is the placer of an app that has a stack.
 func (r Repo) placeInStack(ctx context.Context, before App, request valuesedit.Request) (placedEdit, error) {
 	start := before

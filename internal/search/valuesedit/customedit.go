@@ -126,6 +126,22 @@ func (r Request) Keys() []values.Path {
 	return keys
 }
 
+// DependsOn returns the keys of the custom file whose values decide what the request does, apart from the globals and the switches
+// of subcharts. It returns only the empty path, which stands for all keys, unless the request just sets values and edits items:
+// a removal, for example, also depends on the other keys of its map.
+func (r Request) DependsOn() []values.Path {
+	otherEdits := len(r.Rename) + len(r.Unset) + len(r.Remove) + len(r.Restore) + len(r.Follow) + len(r.Keep) + len(r.Mirrors)
+	if otherEdits > 0 {
+		return []values.Path{nil}
+	}
+	keys := r.Keys()
+	for _, a := range r.Set { // A map in --set-json replaces all that is below its name.
+		name, _ := values.ParsePath(a.Name) // An invalid path is empty.
+		keys = append(keys, itempath.Key(itempath.Of(name)))
+	}
+	return keys
+}
+
 // assignedLeaves returns the leaves that each assignment sets when it is applied to an empty document.
 func assignedLeaves(assignments []values.Assignment) (leaves []values.Leaf) {
 	for _, a := range assignments {
