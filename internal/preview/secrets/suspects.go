@@ -52,12 +52,25 @@ func findSuspects(pairs []*graph.Pair, shown *marker.Shown) (data []string, prob
 		for _, candidate := range all {
 			getsValuesFromOwner := unselected && p.Owner != nil && shown.HasPart(candidate.in.Options)
 			isChosen := s.chooses(candidate) || getsValuesFromOwner
-			if isChosen && !candidate.in.LacksSecrets() {
+			if isChosen && !candidate.in.LacksSecrets() && !s.readsWithoutBuild(candidate) {
 				probes = append(probes, candidate)
 			}
 		}
 	}
 	return s.data, probes
+}
+
+// readsWithoutBuild adds the entries of a kustomization's Secrets, and reports true, if its files show all that a build would. A build
+// that fails would also make the inputs of the app count as secrets, so it reports false if one of those has a token.
+func (s *scan) readsWithoutBuild(p *probe) bool {
+	files, hasAll := p.in.PlainSecrets()
+	if !hasAll || len(inputsWithTokens(p.of)) > 0 {
+		return false
+	}
+	for _, file := range files {
+		s.match(file)
+	}
+	return true
 }
 
 // chooses reports whether a source must be rendered. It must for each token. For a word, one app is enough for all that
