@@ -77,6 +77,9 @@ func (m *Masker) Path(path values.Path) values.Path {
 	return out
 }
 
+// Key is Path for one key, given the nearest key above it, or "" at the top.
+func (m *Masker) Key(above, key string) string { return m.Name(m.detector.MaskKey(above, key)) }
+
 // PathText formats a path without its secrets. An empty path gives an empty text.
 func (m *Masker) PathText(path values.Path) string {
 	if len(path) == 0 {

@@ -60,10 +60,17 @@ func (d *Detector) MaskPath(path values.Path) values.Path {
 		if step.IsIndex {
 			continue
 		}
-		if isRandom(step.Key, minToken) && tierOf(above) == credential || len(d.ScanText(step.Key)) > 0 {
-			out[i].Key = urlmask.Mask
-		}
+		out[i].Key = d.MaskKey(above, step.Key)
 		above = step.Key
 	}
 	return out
+}
+
+// MaskKey is MaskPath for one key, given the nearest key above it, or "" at the top.
+func (d *Detector) MaskKey(above, key string) string {
+	isCredential := isRandom(key, minToken) && tierOf(above) == credential
+	if isCredential || len(d.ScanText(key)) > 0 {
+		return urlmask.Mask
+	}
+	return key
 }

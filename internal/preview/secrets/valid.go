@@ -77,7 +77,8 @@ func (w *validObject) conceal(at values.Path, value any) any {
 	case object:
 		out := make(object, len(v))
 		for _, key := range slices.Sorted(maps.Keys(v)) { // Masked keys can collide.
-			out[w.key(at.Key(key))] = w.conceal(at.Key(key), v[key])
+			below := at.Key(key)
+			out[w.key(below)] = w.conceal(below, v[key])
 		}
 		return out
 	case []any:
@@ -99,7 +100,7 @@ func (w *validObject) conceal(at values.Path, value any) any {
 // key returns the last key of a path. Only a key that is itself a secret changes.
 func (w *validObject) key(at values.Path) string {
 	key := at[len(at)-1].Key
-	shown := w.found.Path(at)[len(at)-1].Key
+	shown := w.found.Key(lastKey(at[:len(at)-1]), key)
 	if len(mask.Tokens(key)) > 0 && isInlineValue(w.object.ID, keysOf(at)) {
 		shown = urlmask.Mask
 	}
@@ -108,6 +109,16 @@ func (w *validObject) key(at values.Path) string {
 	}
 	w.masksMore = w.masksMore || !graph.IsSecretID(w.object.ID)
 	return strings.ReplaceAll(shown, urlmask.Mask, maskedName)
+}
+
+// lastKey returns the last step of a path that is no index, or "".
+func lastKey(path values.Path) string {
+	for _, step := range slices.Backward(path) {
+		if !step.IsIndex {
+			return step.Key
+		}
+	}
+	return ""
 }
 
 func (w *validObject) scalar(at values.Path, place place, value any) any {

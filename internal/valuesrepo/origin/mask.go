@@ -79,7 +79,7 @@ func (m *masker) scanned(path values.Path) values.Path {
 		pair := [2]string{above.Key, step.Key}
 		shown, known := m.keys[pair]
 		if !known {
-			shown = m.detector.MaskPath(values.Path{above, step})[1].Key
+			shown = m.detector.MaskKey(above.Key, step.Key)
 			m.keys[pair] = shown
 		}
 		if shown != step.Key {
