@@ -24,6 +24,9 @@ func Ordinary(text string) bool { return len(text) < shortest || ordinary.MatchS
 // appears, the secret does: it cannot be there by chance.
 func Tokens(text string) []string {
 	const shortestToken = 8
+	if len(text) < shortestToken {
+		return nil
+	}
 	var out []string
 	for field := range strings.FieldsSeq(text) {
 		hasSymbol := strings.ContainsAny(field, "!@#$%^&*") && !strings.ContainsAny(field, `./:"{(`)

@@ -35,9 +35,12 @@ func (d *differ) maps(a, b map[string]any, path Path) {
 		if len(d.paths) >= d.limit {
 			return
 		}
-		at := path.Key(key)
 		x, inA := a[key]
 		y, inB := b[key]
+		if inA && inB && Equal(x, y) { // This is much faster than a sorted walk.
+			continue
+		}
+		at := path.Key(key)
 		xMap, isMapA := x.(map[string]any)
 		yMap, isMapB := y.(map[string]any)
 		switch {
@@ -49,7 +52,7 @@ func (d *differ) maps(a, b map[string]any, path Path) {
 			d.leaves(y, at)
 		case !inB:
 			d.leaves(x, at)
-		case !Equal(x, y):
+		default:
 			d.paths = append(d.paths, at)
 		}
 	}

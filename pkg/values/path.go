@@ -19,10 +19,12 @@ type Step struct {
 type Path []Step
 
 // Key returns a copy of p extended by a map key.
-func (p Path) Key(key string) Path { return slices.Concat(p, Path{{Key: key}}) }
+func (p Path) Key(key string) Path { return p.with(Step{Key: key}) }
 
 // Index returns a copy of p extended by a list index.
-func (p Path) Index(i int) Path { return slices.Concat(p, Path{{Index: i, IsIndex: true}}) }
+func (p Path) Index(i int) Path { return p.with(Step{Index: i, IsIndex: true}) }
+
+func (p Path) with(step Step) Path { return append(append(make(Path, 0, len(p)+1), p...), step) }
 
 // Compare orders paths step by step: indexes by number, then keys by text. A path sorts before the paths below it.
 func (p Path) Compare(q Path) int {

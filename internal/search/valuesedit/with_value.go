@@ -52,8 +52,10 @@ func withValueInMap(parent any, path values.Path, depth int, value any) (any, er
 	}
 	name := path[depth].Key
 	field, err := withValueBelow(fields[name], path, depth+1, value)
-	copied := map[string]any{}
-	maps.Copy(copied, fields)
+	copied := maps.Clone(fields)
+	if copied == nil {
+		copied = map[string]any{}
+	}
 	if treediff.IsAbsent(field) {
 		delete(copied, name)
 	} else {
