@@ -19,6 +19,7 @@ import (
 type Custom struct {
 	run        *run
 	severities config.Severities
+	parser     *values.Parser
 }
 
 // NewCustom returns a Custom configured by c. Unlike Run, it ignores entries for unknown rules. It also ignores a
@@ -28,6 +29,11 @@ func NewCustom(c *config.Config, detector *secret.Detector, schemas *schema.Cach
 	scanner, _ := scan.New(c, detector) // an exception for an unknown rule matches nothing
 	delete(severities, RuleParse)
 	return &Custom{run: &run{in: Input{Config: c, Detector: detector, Schemas: schemas}, scanner: scanner}, severities: severities}
+}
+
+// WithParser returns the same checks, with a parser that may have read the texts already.
+func (c *Custom) WithParser(parser *values.Parser) *Custom {
+	return &Custom{run: c.run, severities: c.severities, parser: parser}
 }
 
 // Text parses an app's custom values and returns sorted findings about syntax and secrets. The name argument is the
@@ -82,7 +88,7 @@ func (c *Custom) newCheck(id app.ID, a *argocd.Application) *valueCheck {
 	if a != nil {
 		u.application = &applicationFile{path: "Application " + a.Name(), app: a}
 	}
-	return &valueCheck{run: c.run, unit: u}
+	return &valueCheck{run: c.run, unit: u, parser: c.parser}
 }
 
 func (c *Custom) findings(check *valueCheck) []finding.Finding {

@@ -17,6 +17,9 @@ import (
 // Excerpts provides the source lines of findings. It masks possible secrets, because logs can have more readers than
 // the repo. It caches the last file read and is not safe for concurrent use.
 type Excerpts struct {
+	// Parser may be set to one that has read the files already.
+	Parser *values.Parser
+
 	read     func(path string) ([]byte, error)
 	detector *secret.Detector
 
@@ -82,7 +85,7 @@ type redactions struct {
 
 func (e *Excerpts) findSecrets(text []byte) redactions {
 	out := redactions{lines: map[int]bool{}, texts: map[string]bool{}}
-	doc, err := values.Parse("", text)
+	doc, err := e.Parser.Parse("", text)
 	if err != nil || len(doc.Warnings) > 0 { // part of the text was not parsed
 		return redactions{all: true}
 	}

@@ -40,6 +40,7 @@ func (r *run) checkValues(ctx context.Context, u *unit) []finding.Finding {
 type valueCheck struct {
 	run      *run
 	unit     *unit
+	parser   *values.Parser            // may be nil
 	files    []helmtemplate.ValuesFile // the files read so far
 	loaded   *chart.Chart              // nil if the chart was not loaded
 	findings []finding.Finding
@@ -82,7 +83,7 @@ func (c *valueCheck) text(file string, text []byte) *values.Document {
 		return nil
 	}
 	c.files = append(c.files, helmtemplate.ValuesFile{Name: file, Text: text})
-	doc, err := c.run.in.Config.Helm.Parse(file, text)
+	doc, err := c.run.in.Config.Helm.ParseWith(c.parser, file, text)
 	if err != nil {
 		c.unreadable(file, err)
 		return nil

@@ -27,7 +27,7 @@ func (r Request) loader(repo *source.Repo, workers *runner.Tools) *render.Loader
 	return &render.Loader{
 		ArgoCD: r.argoCD, Helm: r.Helm, IsHelmAssumed: r.IsHelmAssumed,
 		KubeVersion: r.Cluster.RenderVersion(), APIVersions: r.Cluster.APIVersions, Namespace: r.Cluster.Namespace,
-		Kustomize: workers, Kustomizations: &r.Parsed.Kustomizations, Jsonnet: workers,
+		Kustomize: workers, Kustomizations: &r.Parsed.Kustomizations, Jsonnet: workers, Values: &r.Parsed.Values,
 		Assume: true, MayDeclare: r.MayDeclare, CacheDir: repo.CacheDir(),
 		Prepare: func(c *chart.Chart, rendering chart.Rendering) (chart.Rendering, string, error) {
 			return helmtemplate.Input{Chart: c, Rendering: rendering, Schemas: r.Schemas}.Prepare()

@@ -22,6 +22,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // Repos gives access to the repos and charts that Applications name.
@@ -81,6 +82,8 @@ type Loader struct {
 	Jsonnet   JsonnetEvaluator
 	// Kustomizations may be shared with other loaders. If it is nil, a kustomization is parsed for each source.
 	Kustomizations *kustomize.Parsed
+	// Values parses the value files. It may be shared too, or nil.
+	Values *values.Parser
 	// Assume lets a plugin's source be rendered by the tool of its folder, and an encrypted file with placeholders.
 	Assume bool
 	// MayDeclare reports whether the chart of an app is to be searched for Applications, which reads all its files. If it is

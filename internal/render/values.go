@@ -51,7 +51,7 @@ func (s *loading) layers(major helmversion.Major) (layers []Layer, merged map[st
 		if f, encrypted := valuesinput.Encrypted(file.Name, file.Text); encrypted {
 			return nil, nil, Unsupported("%s: %s", file.Name, f.Message)
 		}
-		doc, err := major.Parse(file.Name, file.Text)
+		doc, err := major.ParseWith(s.loader.Values, file.Name, file.Text)
 		if err != nil {
 			return nil, nil, err
 		}

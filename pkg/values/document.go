@@ -47,6 +47,8 @@ type Document struct {
 
 	parts []*Document // the documents merged by ParseAll; nil for a single one
 	above int         // if this is one of several merged documents, the lines before it in the file
+
+	shared *Document // what a Parser has copied this from; the reference keeps it available for further copies
 }
 
 // Parse parses text as Helm 3 parses a file given with -f; name identifies the text in errors. Only the first document

@@ -16,18 +16,23 @@ const maxDocuments = 100
 // ParseAll is like Parse, but follows Helm 4: it merges all documents of the file, and adds a missing final newline,
 // which becomes part of a block scalar at the end.
 func ParseAll(name string, text []byte) (*Document, error) {
+	return (*Parser)(nil).ParseAll(name, text)
+}
+
+// ParseAll is like the function ParseAll.
+func (p *Parser) ParseAll(name string, text []byte) (*Document, error) {
 	if bytes.HasSuffix(text, []byte("\n")) && !bytes.Contains(text, []byte("---")) {
-		return Parse(name, text)
+		return p.Parse(name, text)
 	}
 	clean, err := normalise(name, text)
 	if err != nil {
 		return nil, err
 	}
-	parts, err := parseParts(name, text)
+	parts, err := p.parseParts(name, text)
 	if err != nil {
 		return nil, err
 	}
-	doc, err := Parse(name, []byte(strings.TrimSuffix(clean, "\n")+"\n"))
+	doc, err := p.Parse(name, []byte(strings.TrimSuffix(clean, "\n")+"\n"))
 	if err != nil {
 		return nil, err
 	}
@@ -44,7 +49,7 @@ func ParseAll(name string, text []byte) (*Document, error) {
 }
 
 // parseParts splits a file with the reader that Helm 4 uses, and parses each document.
-func parseParts(name string, text []byte) (parts []*Document, err error) {
+func (p *Parser) parseParts(name string, text []byte) (parts []*Document, err error) {
 	reader := yaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(text)))
 	share := MaxSize / min(1+bytes.Count(text, []byte("\n---")), maxDocuments) // each document's alias limit
 	for above := 0; ; {
@@ -61,7 +66,7 @@ func parseParts(name string, text []byte) (parts []*Document, err error) {
 		case len(parts) == maxDocuments:
 			return nil, errorAt(name, above, 1, "more than %d YAML documents; merge them", maxDocuments)
 		}
-		part, err := parse(name, raw, above, share)
+		part, err := p.parse(name, raw, above, share)
 		if at, ok := errors.AsType[*Error](err); ok && above > 0 {
 			at.Line = max(at.Line, 1) + above
 		}
@@ -99,7 +104,7 @@ func LineInLaterDocument(name string, text []byte, path Path) int {
 	if !bytes.Contains(text, []byte("\n---")) {
 		return 0
 	}
-	parts, _ := parseParts(name, text) // Helm 4 reads no value of an invalid file.
+	parts, _ := (*Parser)(nil).parseParts(name, text) // Helm 4 reads no value of an invalid file.
 	parts = slices.DeleteFunc(parts, func(part *Document) bool { return part.root == nil })
 	for _, part := range parts[min(1, len(parts)):] {
 		line, _, depth := part.Locate(path)

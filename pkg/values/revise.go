@@ -25,7 +25,12 @@ const maxRevisions = 1000
 // Revise returns an *Error if the text is invalid, if a key would have to be removed, or if a value cannot be changed
 // on its own, such as one with an anchor whose aliases are to stay. The error quotes no value.
 func Revise(name string, text []byte, want map[string]any) ([]byte, error) {
-	doc, err := Parse(name, text)
+	return (*Parser)(nil).Revise(name, text, want)
+}
+
+// Revise is like the function Revise.
+func (p *Parser) Revise(name string, text []byte, want map[string]any) ([]byte, error) {
+	doc, err := p.Parse(name, text)
 	if err != nil {
 		return nil, err
 	}
@@ -40,9 +45,9 @@ func Revise(name string, text []byte, want map[string]any) ([]byte, error) {
 			next = want // drop the equal copy to save memory
 		}
 		obstacle := c.obstacle(doc, line)
-		revised, edited := c.applyAtAnchor(name, text, want)
+		revised, edited := c.applyAtAnchor(p, name, text, want)
 		if revised == nil {
-			revised, edited = c.apply(doc, string(text), func(got map[string]any) bool { return Equal(got, next) })
+			revised, edited = c.apply(p, doc, string(text), func(got map[string]any) bool { return Equal(got, next) })
 		}
 		doc = revised
 		if doc == nil {
@@ -94,6 +99,9 @@ func firstChange(have, want any, at Path) (change, bool) {
 		isEmptied := len(y) == 0 && len(x) > 0
 		if !ok || isEmptied && len(at) > 0 {
 			break
+		}
+		if Equal(x, y) { // This is much faster than the sorted walk below.
+			return change{}, false
 		}
 		for _, key := range slices.Sorted(maps.Keys(x)) {
 			if _, there := y[key]; !there {
@@ -179,7 +187,7 @@ func commentWords(doc *Document, except map[int]bool) (out []string) {
 
 // apply returns the first candidate edit that yields the wanted values, keeps the comments and adds no warning. It
 // returns nil if there is none. It clears doc, which the caller must not use again.
-func (c change) apply(doc *Document, text string, isWanted func(map[string]any) bool) (*Document, []byte) {
+func (c change) apply(p *Parser, doc *Document, text string, isWanted func(map[string]any) bool) (*Document, []byte) {
 	if c.gone || doc.lines == nil && doc.root != nil {
 		return nil, nil
 	}
@@ -195,7 +203,7 @@ func (c change) apply(doc *Document, text string, isWanted func(map[string]any) 
 	*doc = Document{} // free the nodes, which take 30 times the size of the text
 	for _, candidate := range slices.Compact(candidates) {
 		candidate = text[:len(text)-len(body)] + candidate
-		again, err := Parse(name, []byte(candidate))
+		again, err := p.Parse(name, []byte(candidate))
 		if err != nil || len(again.Warnings) > warnings {
 			continue
 		}

@@ -11,17 +11,17 @@ import (
 
 // applyAtAnchor makes a change where its value is written, so that all aliases of that value follow. It returns nil unless each
 // value that follows is wanted that way.
-func (c change) applyAtAnchor(name string, text []byte, want map[string]any) (*Document, []byte) {
+func (c change) applyAtAnchor(p *Parser, name string, text []byte, want map[string]any) (*Document, []byte) {
 	if !yamltext.MayHaveAliases(string(text)) {
 		return nil, nil
 	}
-	doc, err := Parse(name, text)
+	doc, err := p.Parse(name, text)
 	if err != nil || doc.root == nil {
 		return nil, nil
 	}
 	before := doc.Values
 	c.path = doc.writtenAt(c.path)
-	return c.apply(doc, string(text), func(after map[string]any) bool {
+	return c.apply(p, doc, string(text), func(after map[string]any) bool {
 		isUnwanted := func(at Path) bool {
 			if c.arrangement != nil { // Later changes give the items their wanted values.
 				return agreeAt(before, want, at)

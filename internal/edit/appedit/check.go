@@ -52,7 +52,7 @@ func checkText(a App, layer Layer) (*values.Document, []finding.Finding) {
 	if !hasOwnLines {
 		text, _ = values.Marshal(layer.Values) // These values were parsed from YAML.
 	}
-	parsed, found := a.Checks.Text(a.ID, layer.File, text)
+	parsed, found := a.Checks.WithParser(a.Argo.Parser()).Text(a.ID, layer.File, text)
 	for i := range found {
 		f := &found[i]
 		f.App = a.Name

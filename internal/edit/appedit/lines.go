@@ -89,6 +89,7 @@ func (f file) masked(text []byte, hidden Hider) func(number int) string {
 // maskedLines returns a function that gives a line of a file by its number, with secrets masked.
 func maskedLines(path string, text []byte, hidden Hider) func(number int) string {
 	excerpts := check.NewExcerpts(func(string) ([]byte, error) { return text, nil }, hidden.detector)
+	excerpts.Parser = hidden.parser
 	return func(number int) string {
 		line, canShow := excerpts.Line(finding.Finding{File: path, Line: number})
 		if !canShow {

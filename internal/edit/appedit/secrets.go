@@ -26,6 +26,8 @@ type Hider struct {
 	texts secret.Texts
 	// shown holds values that the report shows anyway, as fields of objects.
 	shown []string
+	// parser has read the value files whose lines the report shows. It may be nil.
+	parser *values.Parser
 }
 
 // with returns a hider that also masks some texts.
@@ -94,7 +96,8 @@ func hiderForAll(ctx context.Context, a App) Hider {
 // hiderBeforeEdit returns a hider for the secrets that an edit is about to replace.
 func hiderBeforeEdit(ctx context.Context, a App, request valuesedit.Request) Hider {
 	generated, _ := generatedSecrets(ctx, a, slices.Concat(request.Paths(), request.Unset, request.Remove))
-	hidden := Hider{detector: a.Detector}.with(secretvalues.Texts(generated), secretWords(ctx, a, request.Keys()), a.overriddenSecrets())
+	hidden := Hider{detector: a.Detector, parser: a.Argo.Parser()}
+	hidden = hidden.with(secretvalues.Texts(generated), secretWords(ctx, a, request.Keys()), a.overriddenSecrets())
 	if parsed := a.Custom(); parsed != nil {
 		// The edit can change the key that marks a value as secret, so collect all secrets of the layer now.
 		return hidden.with(a.Detector.Texts(parsed.Values))
@@ -120,7 +123,7 @@ func hiderAfterEdit(ctx context.Context, hidden Hider, after App, edited []value
 // generatedTexts returns the values in an app's layers that look generated, such as random passwords.
 func generatedTexts(a App) (texts []string) {
 	for _, parsed := range DocumentsOf(a.LayersWithDefaults()) {
-		texts = append(texts, marker.Texts(secretvalues.Generated(parsed.Values))...)
+		texts = append(texts, marker.Texts(marker.Generated(parsed.Values))...)
 	}
 	return texts
 }
@@ -169,7 +172,7 @@ func (a App) Hider(ctx context.Context) Hider {
 			hidden = hidden.with(chart.Hider(ctx).texts)
 		}
 	}
-	for _, text := range secretvalues.Texts(secretvalues.Generated(a.Supplied())) {
+	for _, text := range secretvalues.Texts(marker.Generated(a.Supplied())) {
 		if slices.Contains(hidden.texts, text) {
 			hidden.texts = append(hidden.texts, strings.ToLower(text))
 		}

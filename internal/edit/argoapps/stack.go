@@ -41,6 +41,14 @@ func (l Layer) IsDefaults() bool { return l.Place.kind == chartDefaults }
 // Load loads the chart of an app that has one, and parses its values.
 func (a *App) Load() (*Stack, error) { return a.load(a.inWorkTree(), nil) }
 
+// Parser returns the parser that has read the app's value files. It returns nil for a nil app.
+func (a *App) Parser() *values.Parser {
+	if a == nil {
+		return nil
+	}
+	return a.Pair.After.Side.Loader.Values
+}
+
 // WithFiles returns the stack as Argo CD would load it if some files had other texts.
 func (s *Stack) WithFiles(ctx context.Context, files map[string][]byte) (*Stack, error) {
 	if len(files) == 0 {

@@ -139,7 +139,8 @@ func (e *editor) editValuesObject(parsed *values.Document, document []byte, fiel
 
 // editValues returns a YAML document with changes of the values below a path.
 func (e *editor) editValues(name string, text []byte, below values.Path, changes []Change) ([]byte, error) {
-	parsed, err := values.Parse(name, text)
+	parser := e.App.Parser()
+	parsed, err := parser.Parse(name, text)
 	if err != nil {
 		return nil, err
 	}
@@ -153,7 +154,7 @@ func (e *editor) editValues(name string, text []byte, below values.Path, changes
 		if err != nil {
 			return nil, err
 		}
-		parsed, err = values.Parse(name, text)
+		parsed, err = parser.Parse(name, text)
 		if err != nil {
 			return nil, err
 		}
@@ -166,7 +167,7 @@ func (e *editor) editValues(name string, text []byte, below values.Path, changes
 			return nil, fmt.Errorf("%s: %w", name, err)
 		}
 	}
-	text, followers, err := anchors.Revise(name, text, wanted)
+	text, followers, err := anchors.ReviseWith(parser, name, text, wanted)
 	if followers != nil {
 		e.hasFollowers = true
 		e.note(e.App.followersNote(name, followers))

@@ -26,11 +26,16 @@ type use struct {
 
 // Revise is like values.Revise. It also changes the values that share an anchor with a changed one, and returns their paths.
 func Revise(name string, text []byte, want map[string]any) (revised []byte, followers []values.Path, err error) {
+	return ReviseWith(nil, name, text, want)
+}
+
+// ReviseWith is like Revise, and shares its work with the other users of a parser.
+func ReviseWith(parser *values.Parser, name string, text []byte, want map[string]any) (revised []byte, followers []values.Path, err error) {
 	if !yamltext.MayHaveAliases(string(text)) {
-		revised, err = values.Revise(name, text, want)
+		revised, err = parser.Revise(name, text, want)
 		return revised, nil, err
 	}
-	doc, err := values.Parse(name, text) // It refuses aliases that expand too far.
+	doc, err := parser.Parse(name, text) // It refuses aliases that expand too far.
 	if err != nil {
 		return nil, nil, err
 	}
@@ -42,7 +47,7 @@ func Revise(name string, text []byte, want map[string]any) (revised []byte, foll
 		}
 	}
 	e.mergeNewKeys(uses)
-	revised, err = values.Revise(name, text, e.want)
+	revised, err = parser.Revise(name, text, e.want)
 	if err != nil {
 		return nil, nil, err
 	}

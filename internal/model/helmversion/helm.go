@@ -56,10 +56,15 @@ func (m Major) Version() string {
 
 // Parse reads a values file as this version of Helm does.
 func (m Major) Parse(name string, text []byte) (*values.Document, error) {
+	return m.ParseWith(nil, name, text)
+}
+
+// ParseWith is like Parse, and shares its work with the other users of a parser.
+func (m Major) ParseWith(parser *values.Parser, name string, text []byte) (*values.Document, error) {
 	if m.Is4() {
-		return values.ParseAll(name, text)
+		return parser.ParseAll(name, text)
 	}
-	return values.Parse(name, text)
+	return parser.Parse(name, text)
 }
 
 // blockScalar matches the header of a block scalar.

@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 type object = map[string]any
@@ -43,8 +44,9 @@ type Options struct {
 type ParsedFiles struct {
 	files      concurrent.Cache[string, *parsedFile]
 	references concurrent.Cache[string, kustomize.References]
-	// Kustomizations is for the render.Loader of the graph.
+	// Kustomizations and Values are for the render.Loader of the graph.
 	Kustomizations kustomize.Parsed
+	Values         values.Parser
 }
 
 // OperatorActions is what apl-operator does to the apps of a values repo.

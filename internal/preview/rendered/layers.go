@@ -60,7 +60,8 @@ func (c Chart) Defaults() []Layer {
 		return nil
 	}
 	text, _ := c.Of.Side.Tree.ReadFile(file) // A chart need not have it.
-	doc, err := c.Of.Side.Loader.Helm.Parse(file, text)
+	loader := c.Of.Side.Loader
+	doc, err := loader.Helm.ParseWith(loader.Values, file, text)
 	if err != nil {
 		return nil
 	}

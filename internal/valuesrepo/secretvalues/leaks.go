@@ -40,7 +40,7 @@ func InTexts(read func() []string) InGit {
 func InTrees(trees ...map[string]any) InGit {
 	return InTexts(func() (texts []string) {
 		for _, tree := range trees {
-			texts = append(texts, marker.Texts(Generated(tree))...)
+			texts = append(texts, marker.Texts(marker.Generated(tree))...)
 		}
 		return texts
 	})

@@ -4,10 +4,8 @@ package secretvalues
 
 import (
 	"context"
-	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
@@ -27,10 +25,10 @@ func Find(ctx context.Context, a inventory.App, release helmtemplate.Input, path
 func Candidates(a inventory.App, defaults map[string]any) secret.Texts {
 	var all []marker.Value
 	if a.Managed != nil {
-		all = Generated(a.Managed.Values)
+		all = marker.Generated(a.Managed.Values)
 	}
 	if a.Custom != nil {
-		all = slices.Concat(all, Generated(a.Custom.Values), Suspects(replacedBy(a.Custom.Values, defaults)))
+		all = slices.Concat(all, marker.Generated(a.Custom.Values), Suspects(replacedBy(a.Custom.Values, defaults)))
 	}
 	return Texts(all)
 }
@@ -75,10 +73,10 @@ func findInFiles(ctx context.Context, a inventory.App, release helmtemplate.Inpu
 	var managed, custom []marker.Value
 	if a.Managed != nil {
 		changes := marker.ChangesAt(paths)
-		managed = slices.DeleteFunc(Generated(a.Managed.Values), func(v marker.Value) bool { return !changes.Touch(v) })
+		managed = slices.DeleteFunc(marker.Generated(a.Managed.Values), func(v marker.Value) bool { return !changes.Touch(v) })
 	}
 	if a.Custom != nil {
-		custom = Generated(a.Custom.Values)
+		custom = marker.Generated(a.Custom.Values)
 	}
 	all := slices.Concat(custom, managed)
 	if len(all) == 0 || release.Chart == nil {
@@ -101,20 +99,6 @@ func findInFiles(ctx context.Context, a inventory.App, release helmtemplate.Inpu
 		found = append(found, NewTracer(ctx, release).overridden(a.Managed.Values, user, overridden)...)
 	}
 	return found, known
-}
-
-// Generated returns the values of a tree that look generated. It copies one top-level key at a time, because a copy of
-// the whole tree with a list of its values takes 20 times the size of the file.
-func Generated(tree map[string]any) (generated []marker.Value) {
-	for _, key := range slices.Sorted(maps.Keys(tree)) {
-		branch := values.Plain(map[string]any{key: tree[key]})
-		for _, v := range marker.Values(branch) {
-			if len(mask.Tokens(v.Text())) > 0 {
-				generated = append(generated, v)
-			}
-		}
-	}
-	return generated
 }
 
 // Texts returns what to mask for secret values: each whole text, and its generated parts, which a line can show alone.

@@ -20,7 +20,7 @@ var (
 // Suspects returns the values of a tree that count as secrets where no chart can tell: those that look generated, apart
 // from images and public IDs.
 func Suspects(tree map[string]any) []marker.Value {
-	return slices.DeleteFunc(Generated(tree), IsPublic)
+	return slices.DeleteFunc(marker.Generated(tree), IsPublic)
 }
 
 // IsPublic reports whether a value is no secret, because it names an image or has no generated part but for a public ID.

@@ -112,7 +112,7 @@ func (t Tracer) In(managed, custom map[string]any, key values.Path, value any) m
 
 // Keys returns the keys of the custom values that look generated and reach a Secret. The Tracer must not be nil.
 func (t Tracer) Keys(managed, custom map[string]any) mask.Contents {
-	keys := slices.DeleteFunc(Generated(custom), func(v marker.Value) bool { return !v.IsKey })
+	keys := slices.DeleteFunc(marker.Generated(custom), func(v marker.Value) bool { return !v.IsKey })
 	return mask.NewContents(marker.Texts(t(values.Merge(managed, custom), keys)))
 }
 
