@@ -7,6 +7,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -34,11 +35,11 @@ func among(ctx context.Context, release helmtemplate.Input, supplied map[string]
 	}
 	release.Values = supplied
 	release.SkipSchema = true
-	release, _ = release.Try(ctx) // It picks a version and APIs that the chart takes. An error comes up again below.
-	secrets, err := secretsOf(ctx, release, candidates)
+	release, output, err := release.TryApplied(ctx) // It picks a version and APIs that the chart takes.
 	if err != nil {
 		return slices.DeleteFunc(slices.Clone(candidates), IsPublic), false
 	}
+	secrets = secretsOf(ctx, release, output.Texts, candidates)
 	if len(release.UnknownAPIs()) == 0 || len(release.Chart.FilesWith("Secret")) == 0 {
 		return secrets, true
 	}
@@ -48,19 +49,18 @@ func among(ctx context.Context, release helmtemplate.Input, supplied map[string]
 	}
 	release.APIVersions = release.UnknownAPIs()
 	others := slices.DeleteFunc(slices.Clone(candidates), isFound)
-	more, _ := secretsOf(ctx, release, others) // The error is ignored: a render that fails creates no Secret.
-	return slices.Concat(secrets, more), true
+	withAPIs, err := release.Render(ctx, release.Values)
+	if err != nil { // A render that fails creates no Secret.
+		return secrets, true
+	}
+	return slices.Concat(secrets, secretsOf(ctx, release, withAPIs, others)), true
 }
 
-// secretsOf returns the candidates that reach a Secret in exactly this release.
-func secretsOf(ctx context.Context, release helmtemplate.Input, candidates []marker.Value) ([]marker.Value, error) {
-	rendered, err := release.Render(ctx, release.Values)
-	if err != nil {
-		return nil, err
-	}
+// secretsOf returns the candidates that reach a Secret in exactly this release, whose output is given.
+func secretsOf(ctx context.Context, release helmtemplate.Input, rendered []manifest.Text, candidates []marker.Value) []marker.Value {
 	// No candidate is a default of the chart, so the search needs no copy of the values with the defaults.
 	search := marker.Release{Supplied: release.Values, Effective: release.Values, Render: release.Render, Rendered: rendered}
-	return search.Secrets(ctx, candidates), nil
+	return search.Secrets(ctx, candidates)
 }
 
 // overridden returns the candidates that are secrets, even if the user has overridden them. The map named below is the
