@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/output"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
@@ -45,6 +46,8 @@ type renderedApp struct {
 	kustomized []*renderedApp
 	// generated caches the result of generatedNames.
 	generated linesearch.GeneratedNames
+	// detected caches the secrets that hide masks.
+	detected *secret.Texts
 }
 
 // renderApp renders an app for a search. It returns an error if an Application of the platform has inline values, because
@@ -90,7 +93,10 @@ func (r *renderedApp) objectName(id manifest.ID) string { return r.hide(workload
 
 // hide returns a text with names from rendered objects, with a mask in place of each secret that the scan finds in the app's values.
 func (r *renderedApp) hide(text string) string {
-	return mask.HideInName(r.Detector.Texts(r.input.Values), text)
+	if r.detected == nil {
+		r.detected = new(r.Detector.Texts(r.input.Values))
+	}
+	return mask.HideInName(*r.detected, text)
 }
 
 // shownPath returns the path of a key or a field, with a mask in place of each name that the scan takes for a secret.
