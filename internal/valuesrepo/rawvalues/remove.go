@@ -47,7 +47,8 @@ func Remove(doc *values.Document, text []byte, path values.Path) ([]byte, error)
 			continue
 		}
 		again, err := values.Parse(name, edited)
-		if err == nil && values.Equal(again.Values, want) && (ownLines || keepsDigits(again, text)) {
+		keepsAnchors := ownLines || bytes.Count(edited, []byte("&")) == bytes.Count(text, []byte("&"))
+		if err == nil && values.Equal(again.Values, want) && (keepsAnchors || keepsDigits(again, text)) {
 			return edited, nil
 		}
 	}
