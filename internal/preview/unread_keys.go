@@ -43,10 +43,10 @@ func (c *description) addUnreadKeys(found []finding.Finding, layers []rendered.L
 	}
 }
 
-// isRegeneratedFrom reports whether the app's set reads a file, and now generates another Application. A new key of that file can have
-// its effect through the set's template.
+// isRegeneratedFrom reports whether the app's set or parent chart reads a file, and now generates another Application. A new key of
+// that file can have its effect through the template of the Application.
 func (c *description) isRegeneratedFrom(file string) bool {
-	return slices.Contains(c.After.GeneratedFrom(), file) && !values.Equal(c.Before.Tree, c.After.Tree)
+	return c.After.GeneratedFrom().Covers(file) && !values.Equal(c.Before.Tree, c.After.Tree)
 }
 
 // reportUnreadKeys warns about the new keys that no app reads. Several charts can share a value file.

@@ -82,7 +82,7 @@ func (o *valuesOptions) stepsToNameFile(edits *appedit.Edits) (steps []finding.A
 		return []finding.Advice{finding.Prose("edit " + unplaced[0].App + " apart from the other apps, since no one file takes all their edits")}
 	}
 	if len(places) == 0 && len(unplaced) > 0 {
-		return stepsToEditSet(unplaced[0].NoPlace.Places)
+		return stepsToEditOwner(unplaced[0].NoPlace.Places)
 	}
 	for _, place := range places {
 		purpose := "if no app outside git reads the file"
@@ -91,7 +91,7 @@ func (o *valuesOptions) stepsToNameFile(edits *appedit.Edits) (steps []finding.A
 			purpose = "to change the Application, and then apply it by hand"
 		case place.UnknownAppsOf != "":
 			purpose = "to change the app on all clusters"
-		case place.IsShared() && place.IsOfSet():
+		case place.IsShared() && place.IsOfOwner():
 			purpose = "to change the " + finding.Count(len(place.Apps), "app") + " that get the value"
 		case place.IsShared():
 			purpose = "to change the " + finding.Count(len(place.Apps), "app") + " that read the file"
@@ -103,9 +103,9 @@ func (o *valuesOptions) stepsToNameFile(edits *appedit.Edits) (steps []finding.A
 	return steps
 }
 
-// stepsToEditSet returns the advice for an edit that only an ApplicationSet could take. It returns nil if no place is in a set.
-func stepsToEditSet(places []argoapps.Place) []finding.Advice {
-	i := slices.IndexFunc(places, argoapps.Place.IsOfSet)
+// stepsToEditOwner returns the advice for an edit that only an ApplicationSet or a parent chart could take, or else nil.
+func stepsToEditOwner(places []argoapps.Place) []finding.Advice {
+	i := slices.IndexFunc(places, argoapps.Place.IsOfOwner)
 	if i < 0 {
 		return nil
 	}

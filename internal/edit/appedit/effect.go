@@ -143,6 +143,7 @@ func (e *Edits) compare(ctx context.Context, repo Repo, request EditRequest, bas
 	if err != nil {
 		return nil, err
 	}
+	e.setCopiesOfParentsAside(report)
 	if request.Write.Push {
 		known.Workers = nil // The repo may be closed before the push.
 		e.Override.shown = newShownEffect(report, options, known)
@@ -150,6 +151,20 @@ func (e *Edits) compare(ctx context.Context, repo Repo, request EditRequest, bas
 		e.Override.shown.asked = request.Asked
 	}
 	return report, nil
+}
+
+// setCopiesOfParentsAside makes a bystander of each app that is only assumed for the parent chart of an edited app, and that does not
+// render. The parents that do render stand for it.
+func (e *Edits) setCopiesOfParentsAside(report *result.Report) {
+	var copies []string
+	for _, edited := range group.Where(e.Apps, (*EditResult).isOfArgoApp) {
+		copies = append(copies, edited.before.Argo.CopiesOfParent()...)
+	}
+	for i, entry := range report.Apps {
+		if entry.Result == result.NotCompared && slices.Contains(copies, entry.Name) {
+			report.Apps[i].IsBystander = true
+		}
+	}
 }
 
 // touchedApps previews a change, and leaves out the apps that it does not concern.

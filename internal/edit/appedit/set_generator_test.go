@@ -151,16 +151,21 @@ func TestSetInGenerator(t *testing.T) {
 			if !strings.Contains(refusal, tc.wantRefusal) || edits.Refused() != (tc.wantRefusal != "") {
 				t.Fatalf("the refusal is %q, want %q", refusal, tc.wantRefusal)
 			}
-			got, want := files{}, files{}
-			for file, text := range edits.EditedTexts() {
-				got[file] = string(text)
-			}
+			want := files{}
 			if file := cmp.Or(tc.edited, setFile); tc.old != "" {
 				want[file] = strings.ReplaceAll(all[file], tc.old, tc.new)
 			}
-			fixture.Same(t, "the edited files", got, want)
+			fixture.Same(t, "the edited files", editedFiles(edits), want)
 		})
 	}
+}
+
+func editedFiles(edits *appedit.Edits) previewtest.Files {
+	files := previewtest.Files{}
+	for file, text := range edits.EditedTexts() {
+		files[file] = string(text)
+	}
+	return files
 }
 
 // refusalOf returns the reasons why an edit has found no place.
@@ -171,7 +176,7 @@ func refusalOf(edits *appedit.Edits) string {
 			reasons = append(reasons, edited.NoPlace.Reason)
 		}
 	}
-	for _, missed := range edits.Objects.Missed {
+	for _, missed := range cmp.Or(edits.Objects, &appedit.ObjectChange{}).Missed {
 		reasons = append(reasons, missed.Reason)
 	}
 	return strings.Join(reasons, "; ")

@@ -48,8 +48,8 @@ func (argoSource) edit(ctx context.Context, r Repo, a App, request EditRequest, 
 // on none of those, so that each of 1,000 apps does not keep a copy of all texts.
 func (b batch) appliedTo(ctx context.Context, stack *argoapps.Stack) (*argoapps.Stack, error) {
 	n := stack.App.Pair.After
-	inputs := changeset.Paths{n.File: true}
-	inputs.Add(n.GeneratedFrom()...)
+	inputs := n.GeneratedFrom()
+	inputs.Add(n.File)
 	for _, reader := range n.Readers() {
 		inputs.Add(reader.Paths...)
 		inputs.Add(reader.Missing...)

@@ -69,7 +69,7 @@ func (a App) WithStack(stack *argoapps.Stack) App {
 		a.parsedByHelm = stack.Release.Layers
 	}
 	a.Layers = nil
-	for _, l := range stack.Layers {
+	for _, l := range stack.LayersByFile() {
 		parsed := render.Layer{Document: &values.Document{Name: l.File, Values: l.Values}, Field: l.Field}
 		layer := Layer{Layer: parsed, File: l.File, Text: l.Text(), Position: l.Position, IsOpaque: !l.Place.IsPlainText()}
 		if l.IsDefaults() {
@@ -93,6 +93,14 @@ func (a App) WithFiles(ctx context.Context, texts map[string][]byte) (App, error
 		return App{}, err
 	}
 	return a.WithStack(stack), nil
+}
+
+// withLinesOfParent returns the app with the file and the line of each value that its parent chart passes on.
+func (a App) withLinesOfParent(ctx context.Context) App {
+	if a.stack == nil {
+		return a
+	}
+	return a.WithStack(a.stack.WithLinesOfParent(ctx))
 }
 
 // WithAllDefaultsAsLayer is withDefaultsAsLayer for all Defaults. It loads the chart again, and Helm treats a null or an import

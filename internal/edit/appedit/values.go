@@ -88,6 +88,7 @@ func selectValues(ctx context.Context, repo Repo, request ValuesRequest) (select
 	}
 	var hidden Hider
 	report, err := limit.Cancellable(ctx, func() (traced *origin.Report, err error) {
+		a = a.withLinesOfParent(ctx)
 		traced, hidden, err = a.Origins(ctx)
 		return traced, err
 	})

@@ -59,7 +59,7 @@ type Edit struct {
 	Notes []string
 	// HasFollowers is true if further keys have changed, because they share an anchor or a generator's value with an edited one.
 	HasFollowers bool
-	// Retyped holds the keys that the template of an ApplicationSet makes a number in place of a string, or the reverse.
+	// Retyped holds the keys that the template of an ApplicationSet or a parent chart makes a number in place of a string, or the reverse.
 	Retyped []values.Path
 	// ReadBySet holds the edited keys of a value file from which the app's ApplicationSet now generates another Application.
 	ReadBySet []values.Path
@@ -73,11 +73,13 @@ type editor struct {
 	// changes holds what each layer is to get, by the layer's index.
 	changes map[int][]Change
 	// generated is the stack with the edits of generators, which are made at once.
-	generated    *Stack
-	retyped      []values.Path
-	readBySet    []values.Path
-	notes        []string
-	hasFollowers bool
+	generated *Stack
+	// editedOrigins holds the lines of the parent chart's files that have got a change.
+	editedOrigins []keyOrigin
+	retyped       []values.Path
+	readBySet     []values.Path
+	notes         []string
+	hasFollowers  bool
 	// sources has an entry for each changed key that a layer sets. The defaults of a chart's own templates do not count.
 	sources []linesearch.Source
 }
@@ -124,7 +126,7 @@ func (s *Stack) Set(ctx context.Context, changes []Change, scope Scope) (Edit, e
 
 // FileToName returns the file that --file has to name for a change, or "" if the app's own files take the change. It reports
 // false if no file can take it. The generator is the result of GeneratorOf for the key.
-func (s *Stack) FileToName(c Change, generator *Place) (file string, hasPlace bool) {
+func (s *Stack) FileToName(ctx context.Context, c Change, generator *Place) (file string, hasPlace bool) {
 	switch {
 	case generator == nil:
 	case Scope{}.mayWrite(*generator):
@@ -136,6 +138,12 @@ func (s *Stack) FileToName(c Change, generator *Place) (file string, hasPlace bo
 	chosen, highest, err := e.choose(c, len(e.Layers))
 	if err == nil && chosen >= 0 {
 		return "", true
+	}
+	if err == nil && generator == nil && s.isPassedByParent(highest) {
+		err = s.editorFor(Scope{}).addInParent(ctx, Change{Key: c.Key, Value: s.otherValueAt(c.Key)}, highest)
+		if err == nil {
+			return "", true
+		}
 	}
 	refusal, isRefused := errors.AsType[NoPlaceError](err)
 	if !isRefused {
@@ -158,13 +166,13 @@ func (s *Stack) Unset(ctx context.Context, keys []values.Path, scope Scope) (Edi
 	for _, key := range keys {
 		for i, layer := range slices.Backward(s.Layers) {
 			_, isSet := values.Lookup(layer.Values, key)
-			isOtherFile := scope.File != "" && !scope.mayWrite(layer.Place)
+			isOtherFile := scope.File != "" && !scope.mayWrite(layer.Place) && !s.isMadeFrom(layer, scope.File)
 			isLowerOverride := layer.Place.IsLower() && s.isOverrideInDefaults(key)
 			isDefault := e.isOnlyDefault(layer, key, scope.mayWrite) && !isLowerOverride
 			if !isSet || isOtherFile || isDefault {
 				continue
 			}
-			if err := e.give(i, Change{Key: key, Value: treediff.Absent{}}); err != nil {
+			if err := e.removeFrom(ctx, i, key); err != nil {
 				return Edit{}, err
 			}
 			break
@@ -217,12 +225,14 @@ func (s *Stack) holdsDefaults(layer Layer) bool {
 // set gives a change to the layer that takes it.
 func (e *editor) set(ctx context.Context, c Change) error {
 	if treediff.IsAbsent(c.Value) {
-		return e.remove(c)
+		return e.remove(ctx, c.Key)
 	}
 	chosen, highest, err := e.choose(c, len(e.Layers))
 	switch {
 	case err != nil:
 		return err
+	case chosen < 0 && e.isPassedByParent(highest):
+		return e.setInParent(ctx, c, highest)
 	case chosen < 0 && highest >= 0 && e.Layers[highest].Place.isTemplate:
 		return e.setInGenerator(ctx, c, highest)
 	case chosen < 0:
@@ -237,17 +247,26 @@ func (e *editor) set(ctx context.Context, c Change) error {
 }
 
 // remove takes a key out of each layer of user-supplied values that has it.
-func (e *editor) remove(c Change) error {
+func (e *editor) remove(ctx context.Context, key values.Path) error {
 	for i, layer := range e.Layers {
-		if _, isSet := values.Lookup(layer.Values, c.Key); !isSet || layer.IsDefaults() {
+		if _, isSet := values.Lookup(layer.Values, key); !isSet || layer.IsDefaults() {
 			continue
 		}
-		e.noteSource(c.Key, i, i)
-		if err := e.give(i, c); err != nil {
+		e.noteSource(key, i, i)
+		if err := e.removeFrom(ctx, i, key); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// removeFrom takes a key out of a layer, or out of the values from which the parent chart makes that layer.
+func (e *editor) removeFrom(ctx context.Context, layer int, key values.Path) error {
+	removal := Change{Key: key, Value: treediff.Absent{}}
+	if e.isMadeByParent(e.Layers[layer]) {
+		return e.removeInParent(ctx, removal, layer)
+	}
+	return e.give(layer, removal)
 }
 
 // give records a change for a layer, or returns a NoPlaceError if the layer cannot take it.
@@ -362,8 +381,12 @@ func (e *editor) apply(ctx context.Context) (Edit, error) {
 		return Edit{}, err
 	}
 	edited, err := e.WithFiles(ctx, texts)
+	if err != nil {
+		return Edit{}, err
+	}
+	edited = edited.withOrigins(slices.Concat(e.origins, e.editedOrigins))
 	overrides := e.scope.overridesOf(e.sources, e.placeIn)
-	return Edit{Stack: edited, Notes: e.notes, HasFollowers: e.hasFollowers, Retyped: e.retyped, ReadBySet: e.readBySet, Overrides: overrides}, err
+	return Edit{Stack: edited, Notes: e.notes, HasFollowers: e.hasFollowers, Retyped: e.retyped, ReadBySet: e.readBySet, Overrides: overrides}, nil
 }
 
 // placeIn returns the place of the first layer that a file has. The file must be that of a layer.

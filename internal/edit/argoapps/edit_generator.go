@@ -8,6 +8,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
@@ -19,16 +20,12 @@ import (
 
 // setInGenerator makes a change in the generators of the app's set. The key is set by the layer with the index template.
 func (e *editor) setInGenerator(ctx context.Context, c Change, template int) error {
-	old := itempath.Leaves(e.valueAt(c.Key), c.Key) // A list has several.
-	wanted := itempath.Leaves(c.Value, c.Key)
-	if !slices.EqualFunc(old, wanted, func(a, b itempath.Leaf) bool { return slices.Equal(a.At, b.At) }) {
+	changes, hasSameShape := e.changedScalars(c)
+	if !hasSameShape {
 		return e.noPlace(c.Key, template)
 	}
-	for i, leaf := range wanted {
-		if values.Equal(leaf.Value, old[i].Value) {
-			continue
-		}
-		isMade, err := e.setScalarInGenerator(ctx, leaf.At, leaf.Value)
+	for _, scalar := range changes {
+		isMade, err := e.setScalarInGenerator(ctx, scalar.Key, scalar.Value)
 		if err != nil {
 			return err
 		}
@@ -39,6 +36,22 @@ func (e *editor) setInGenerator(ctx context.Context, c Change, template int) err
 	return nil
 }
 
+// changedScalars returns a change for each scalar that a change replaces, of which a list has several. It reports false if the new
+// value has other items or keys than the old one.
+func (s *Stack) changedScalars(c Change) (changes []Change, hasSameShape bool) {
+	old := itempath.Leaves(s.valueAt(c.Key), c.Key)
+	wanted := itempath.Leaves(c.Value, c.Key)
+	if !slices.EqualFunc(old, wanted, func(a, b itempath.Leaf) bool { return slices.Equal(a.At, b.At) }) {
+		return nil, false
+	}
+	for i, leaf := range wanted {
+		if !values.Equal(leaf.Value, old[i].Value) {
+			changes = append(changes, Change{Key: leaf.At, Value: leaf.Value})
+		}
+	}
+	return changes, true
+}
+
 // setScalarInGenerator gives a key a scalar, and reports false if no scalar of a generator reaches the key.
 func (e *editor) setScalarInGenerator(ctx context.Context, key values.Path, value any) (isMade bool, err error) {
 	if !e.generated.hasScalar(key, value) { // An earlier change can have edited the same scalar.
@@ -47,35 +60,49 @@ func (e *editor) setScalarInGenerator(ctx context.Context, key values.Path, valu
 			return false, nil
 		}
 		if !next.hasScalar(key, value) {
-			place := e.App.placeOfEdit(ctx, edit, e.scope)
-			place.Obstacle = "the template of the ApplicationSet would turn the new value into another one, as when it lacks quotes"
-			return false, NoPlaceError{Key: key, Decides: &place, Places: []Place{place}}
+			return false, e.refuseOtherValue(ctx, edit, key)
 		}
 		if err := e.App.checkGeneratorEdit(ctx, edit, key, e.scope); err != nil {
 			return false, err
 		}
-		e.noteGeneratorEdit(edit.scalar.Place(), key, next)
+		e.noteGeneratorEdit(edit.at, key, next)
 		e.generated = next
 	}
-	if !values.Equal(e.generated.valueAt(key), value) {
-		e.retyped = append(e.retyped, key)
-	}
+	e.noteRetyped(Change{Key: key, Value: value})
 	return true, nil
+}
+
+// noteRetyped records the key of a change that is made, if the template gives its value another type.
+func (e *editor) noteRetyped(c Change) {
+	if treediff.IsScalar(c.Value) && !values.Equal(e.generated.valueAt(c.Key), c.Value) {
+		e.retyped = append(e.retyped, c.Key)
+	}
+}
+
+// refuseOtherValue returns the NoPlaceError for an edit that changes a key, but not to the wanted value.
+func (e *editor) refuseOtherValue(ctx context.Context, edit generatorEdit, key values.Path) error {
+	place := e.App.placeOfEdit(ctx, edit, e.scope)
+	place.Obstacle = "the template of the " + e.App.kindOfOwner() + " would turn the new value into another one, as when it lacks quotes"
+	return NoPlaceError{Key: key, Decides: &place, Places: []Place{place}}
 }
 
 // noteGeneratorEdit records the line that has set a key, and names the further keys that change with it in the next stack.
 func (e *editor) noteGeneratorEdit(at linesearch.Place, key values.Path, next *Stack) {
 	e.sources = append(e.sources, linesearch.Source{File: at.File, Line: at.Line})
 	var names []string
-	for _, other := range values.Differences(e.generated.Release.Values, next.Release.Values, math.MaxInt) {
-		if !key.HasPrefix(other) {
-			names = append(names, e.App.index.Request.Detector.MaskPath(other).String())
-		}
+	for _, other := range e.generated.otherChangedKeys(next, key) {
+		names = append(names, e.App.index.Request.Detector.MaskPath(other).String())
 	}
 	if names != nil {
 		e.hasFollowers = true
-		e.note(fmt.Sprintf("The ApplicationSet also passes %s:%d to %s.", at.File, at.Line, phrase.List(names, maxNamed)))
+		e.note(fmt.Sprintf("The %s also passes %s:%d to %s.", e.App.kindOfOwner(), at.File, at.Line, phrase.List(names, maxNamed)))
 	}
+}
+
+// otherChangedKeys returns the keys that have other values in the next stack, apart from those above and below a key.
+func (s *Stack) otherChangedKeys(next *Stack, key values.Path) []values.Path {
+	isOther := func(changed values.Path) bool { return !key.HasPrefix(changed) && !changed.HasPrefix(key) }
+	return group.Where(values.Differences(s.Release.Values, next.Release.Values, math.MaxInt), isOther)
 }
 
 // findInGenerator returns the edit of a generator that gives a key a scalar, and the stack after it. If there is none, it returns
@@ -85,7 +112,7 @@ func (s *Stack) findInGenerator(ctx context.Context, key values.Path, value any)
 	if !treediff.IsScalar(old) || !treediff.IsScalar(value) {
 		return found, nil
 	}
-	for edit := range s.App.generatorEdits(ctx, s.Edited, old, value) {
+	for edit := range s.App.generatorEdits(ctx, s.Edited, key, old, value) {
 		next, err := s.WithFiles(ctx, edit.texts)
 		switch {
 		case err != nil:
@@ -125,7 +152,7 @@ func (s *Stack) hasScalar(key values.Path, wanted any) bool {
 	return false
 }
 
-// GeneratorOf returns the place in a generator from which the template of the app's set takes a key, or nil.
+// GeneratorOf returns the place in a generator from which the template of the app's set or parent chart takes a key, or nil.
 func (s *Stack) GeneratorOf(ctx context.Context, key values.Path) *Place {
 	highest := s.highestThatSets(key)
 	old := s.valueAt(key)
@@ -133,15 +160,15 @@ func (s *Stack) GeneratorOf(ctx context.Context, key values.Path) *Place {
 		return nil
 	}
 	for _, other := range []any{linesearch.OtherValue(old), fmt.Sprint(old, "1")} { // The template can add a prefix or a suffix.
-		if edit, next := s.findInGenerator(ctx, key, other); next != nil {
+		if edit, next := s.findSource(ctx, Change{Key: key, Value: other}); next != nil {
 			return new(s.App.placeOfEdit(ctx, edit, Scope{}))
 		}
 	}
 	return nil
 }
 
-// followGeneratorFiles lets other keys follow if an edited value file is also the input of the app's set. It returns a NoPlaceError
-// if the set then changes more than the values of its apps. The texts are those of all edited files.
+// followGeneratorFiles lets other keys follow if an edited value file is also the input of the app's set or parent chart. It
+// returns a NoPlaceError if that then changes more than the values of its apps. The texts are those of all edited files.
 func (e *editor) followGeneratorFiles(ctx context.Context, texts map[string][]byte) error {
 	for _, i := range slices.Sorted(maps.Keys(e.changes)) {
 		place := e.Layers[i].Place

@@ -1,6 +1,7 @@
 package argoapps
 
 import (
+	"bytes"
 	"context"
 	"iter"
 	"maps"
@@ -15,49 +16,71 @@ import (
 
 // This file edits a value where the generator of an ApplicationSet has it: in the element of a list generator, or in the file of a
 // git generator. It reads no template. It changes one scalar, and generates the set's Applications again to see what that does.
+// A parent chart counts as a generator here, whose scalars are those of its values and of its other files.
 
 // maxGenerations limits how often a set is generated again for one value.
 const maxGenerations = 40
 
-// GeneratorFiles returns the files from which the app's ApplicationSet takes parameters. It returns nil for an app without a set.
+// GeneratorFiles returns the files from which the app's ApplicationSet takes parameters, or its parent chart values. It returns nil
+// for an app with neither.
 func (a *App) GeneratorFiles() []string {
+	if parent := a.parent(); parent != nil {
+		return parent.files
+	}
+	return a.filesOfSet()
+}
+
+func (a *App) filesOfSet() []string {
 	if !a.Pair.HasSetAsOwner() {
 		return nil
 	}
 	return a.Pair.Owner.After.GeneratorFiles()
 }
 
-// generatorEdit gives one scalar of a generator another value.
+// generatorEdit changes one value of a generator.
 type generatorEdit struct {
-	scalar linesearch.Scalar
+	at linesearch.Place
+	// change is what the edit does to the values of a parent chart. It has no key for any other edit.
+	change Change
 	// texts holds all edited files, also those of earlier edits.
-	texts linesearch.Texts
-	// setBefore and setAfter are the app's ApplicationSet without and with the edit.
-	setBefore, setAfter *graph.Node
+	texts, earlier linesearch.Texts
+	// ownerBefore and ownerAfter are the app's ApplicationSet or parent chart without and with the edit.
+	ownerBefore, ownerAfter *graph.Node
 }
 
 // generatorEdits returns the edits that change the app's Application, and that may turn one of its values into another. The
-// likeliest comes first. Only a render or the app's values show whether an edit reaches that value.
-func (a *App) generatorEdits(ctx context.Context, earlier linesearch.Texts, before, after any) iter.Seq[generatorEdit] {
+// likeliest comes first. Only a render or the app's values show whether an edit reaches that value. The key of the value can be nil.
+func (a *App) generatorEdits(ctx context.Context, earlier linesearch.Texts, key values.Path, before, after any) iter.Seq[generatorEdit] {
+	return a.editsOf(ctx, earlier, func(application *graph.Node) []generatorCandidate {
+		if a.parent() != nil {
+			return a.scalarCandidatesInParent(application, earlier, key, before, after)
+		}
+		return a.generatorCandidates(application, earlier, before, after)
+	})
+}
+
+// editsOf returns the edits of those candidates that change the app's Application. The function gets that Application as it is
+// after the earlier edits.
+func (a *App) editsOf(ctx context.Context, earlier linesearch.Texts, candidatesFor func(*graph.Node) []generatorCandidate) iter.Seq[generatorEdit] {
 	return func(yield func(generatorEdit) bool) {
 		if len(a.GeneratorFiles()) == 0 {
 			return
 		}
-		set, err := a.Pair.Owner.After.Regenerated(ctx, earlier)
+		owner, err := a.Pair.Owner.After.Regenerated(ctx, earlier)
 		if err != nil {
 			return
 		}
-		current := set.Child(a.Pair.After.Name)
+		current := owner.Child(a.Pair.After.Name)
 		if current == nil {
 			return
 		}
-		candidates := a.generatorCandidates(current, earlier, before, after)
+		candidates := candidatesFor(current)
 		for _, c := range candidates[:min(len(candidates), maxGenerations)] {
-			edit, err := a.tryCandidate(ctx, c, set, earlier)
+			edit, err := a.tryCandidate(ctx, c, owner, earlier)
 			if err != nil { // Most candidates are not the source of the value, so their errors say nothing about it.
 				continue
 			}
-			generated := edit.setAfter.Child(current.Name)
+			generated := edit.ownerAfter.Child(current.Name)
 			isChanged := generated != nil && !values.Equal(generated.Tree, current.Tree)
 			if isChanged && !yield(edit) {
 				return
@@ -66,14 +89,25 @@ func (a *App) generatorEdits(ctx context.Context, earlier linesearch.Texts, befo
 	}
 }
 
-func (a *App) tryCandidate(ctx context.Context, c generatorCandidate, set *graph.Node, earlier linesearch.Texts) (generatorEdit, error) {
-	text, err := c.scalar.Write(c.text, c.value)
+func (a *App) tryCandidate(ctx context.Context, c generatorCandidate, owner *graph.Node, earlier linesearch.Texts) (generatorEdit, error) {
+	text, err := c.target.Write(c.text, c.change.Value)
 	if err != nil {
 		return generatorEdit{}, err
 	}
-	texts := joinTexts(earlier, linesearch.Texts{c.scalar.Place().File: text})
+	at := c.target.Place()
+	at.Line = firstChangedLine(c.text, text) // The value can stand at an anchor, or in a block of text.
+	texts := joinTexts(earlier, linesearch.Texts{at.File: text})
 	after, err := a.Pair.Owner.After.Regenerated(ctx, texts)
-	return generatorEdit{scalar: c.scalar, texts: texts, setBefore: set, setAfter: after}, err
+	return generatorEdit{at: at, change: c.change, texts: texts, earlier: earlier, ownerBefore: owner, ownerAfter: after}, err
+}
+
+// firstChangedLine returns the number of the first line in which two texts differ.
+func firstChangedLine(before, after []byte) int {
+	same := 0
+	for same < min(len(before), len(after)) && before[same] == after[same] {
+		same++
+	}
+	return 1 + bytes.Count(before[:same], []byte("\n"))
 }
 
 // joinTexts returns a new map with the files of both. A file that both have gets the later text.
@@ -86,10 +120,12 @@ func joinTexts(earlier, later linesearch.Texts) linesearch.Texts {
 
 // placeOfEdit returns the place of an edited scalar. Its readers are the apps whose Applications the edit changes.
 func (a *App) placeOfEdit(ctx context.Context, edit generatorEdit, scope Scope) Place {
-	at := edit.scalar.Place()
-	place := a.placeOfGenerator(at.File)
-	place.Line = at.Line
-	before, after := edit.setBefore, edit.setAfter
+	if a.parent() != nil {
+		return a.placeOfEditInParent(ctx, edit)
+	}
+	place := a.placeOfGenerator(edit.at.File)
+	place.Line = edit.at.Line
+	before, after := edit.ownerBefore, edit.ownerAfter
 	if place.Obstacle == "" {
 		place.Obstacle = a.whyMoreThanValues(before, after)
 	}
@@ -140,11 +176,11 @@ func (a *App) placeOfGenerator(file string) Place {
 // or the version of the chart, says which app it is or where its files are.
 var valueField = regexp.MustCompile(`^(metadata\.(labels|annotations)|spec\.info|spec\.sources?(\[\d+\])?\.(kustomize|helm\.(parameters|values|valuesObject)))\b`)
 
-// whyMoreThanValues says what differs between two states of a set besides the values of its apps, or returns "".
+// whyMoreThanValues says what differs between two states of a set or a parent chart besides the values of its apps, or returns "".
 func (a *App) whyMoreThanValues(before, after *graph.Node) string {
 	hasSameName := func(x, y *graph.Node) bool { return x.Name == y.Name }
 	if !slices.EqualFunc(before.Children, after.Children, hasSameName) {
-		return "it also decides which apps the ApplicationSet " + a.Pair.Owner.Name() + " has"
+		return "it also decides which apps the " + a.kindOfOwner() + " " + a.Pair.Owner.Name() + " has"
 	}
 	for i, app := range before.Children {
 		for _, field := range values.Differences(app.Tree, after.Children[i].Tree, math.MaxInt) {
@@ -154,6 +190,14 @@ func (a *App) whyMoreThanValues(before, after *graph.Node) string {
 		}
 	}
 	return ""
+}
+
+// kindOfOwner returns the word for what generates the app's Application.
+func (a *App) kindOfOwner() string {
+	if a.parent() != nil {
+		return "parent chart"
+	}
+	return graph.KindSet
 }
 
 // siblingName returns the name of another app of the set, given that of its Application. Of several sources, it prefers one that
@@ -186,10 +230,9 @@ func (a *App) checkGeneratorEdit(ctx context.Context, edit generatorEdit, key va
 func (a *App) linesGenerator(earlier linesearch.Texts, scope Scope) linesearch.Generator {
 	return func(ctx context.Context, edited linesearch.Texts, before, after any) iter.Seq[linesearch.GeneratorEdit] {
 		return func(yield func(linesearch.GeneratorEdit) bool) {
-			for edit := range a.generatorEdits(ctx, joinTexts(earlier, edited), before, after) {
-				at := edit.scalar.Place()
+			for edit := range a.generatorEdits(ctx, joinTexts(earlier, edited), nil, before, after) {
 				check := func() error { return a.checkGeneratorEdit(ctx, edit, nil, scope) }
-				if !yield(linesearch.GeneratorEdit{Place: at, Text: edit.texts[at.File], Check: check}) {
+				if !yield(linesearch.GeneratorEdit{Place: edit.at, Text: edit.texts[edit.at.File], Check: check}) {
 					return
 				}
 			}

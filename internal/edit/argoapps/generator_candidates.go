@@ -19,12 +19,21 @@ import (
 
 // This file finds the scalars of a set's generators from which a value of an app may come.
 
-// generatorCandidate is a scalar of a generator with a new value.
+// valueInFile is a value that can be replaced in the text of its file.
+type valueInFile interface {
+	Place() linesearch.Place
+	Write(text []byte, value any) ([]byte, error)
+}
+
+// generatorCandidate is a value of a generator with what is to replace it.
 type generatorCandidate struct {
-	scalar linesearch.Scalar
-	value  any
-	// text is the content of the scalar's file.
+	target valueInFile
+	// change has the new value. It has a key only if the target is among the values of a parent chart.
+	change Change
+	// text is the content of the target's file.
 	text []byte
+	// rank comes before the likeness. It is 0 for the generator of a set.
+	rank int
 	// likeness is higher the likelier the scalar's element belongs to the app. isWhole is true if the scalar is the whole old value.
 	likeness int
 	isWhole  bool
@@ -32,8 +41,7 @@ type generatorCandidate struct {
 
 // generatorCandidates returns the candidates that may turn one value of an Application into another, the likeliest first.
 func (a *App) generatorCandidates(application *graph.Node, edited linesearch.Texts, before, after any) (candidates []generatorCandidate) {
-	source := values.At(application.Tree, graph.PathOf(a.Input.Source.Source))
-	options := textsIn([]any{kubefields.NestedMap(source, render.ToolHelm), kubefields.NestedMap(source, render.ToolKustomize)})
+	options := a.optionsIn(application)
 	if len(options) == 0 {
 		return nil
 	}
@@ -56,13 +64,24 @@ func (a *App) generatorCandidates(application *graph.Node, edited linesearch.Tex
 			for _, value := range newValues(scalar.Value, fmt.Sprint(before), fmt.Sprint(after)) {
 				words := slices.Concat(textsIn(element), strings.FieldsFunc(file, isPathSeparator))
 				candidates = append(candidates, generatorCandidate{
-					scalar: scalar, value: value, text: text, likeness: likeness(words, application.Name, allFields), isWhole: old == fmt.Sprint(before),
+					target: scalar, change: Change{Value: value}, text: text,
+					likeness: likeness(words, application.Name, allFields), isWhole: old == fmt.Sprint(before),
 				})
 			}
 		}
 	}
+	return likeliestFirst(candidates)
+}
+
+// optionsIn returns the scalars of the options for Helm and Kustomize that the app's source has in a state of its Application.
+func (a *App) optionsIn(application *graph.Node) []string {
+	source := values.At(application.Tree, graph.PathOf(a.Input.Source.Source))
+	return textsIn([]any{kubefields.NestedMap(source, render.ToolHelm), kubefields.NestedMap(source, render.ToolKustomize)})
+}
+
+func likeliestFirst(candidates []generatorCandidate) []generatorCandidate {
 	slices.SortStableFunc(candidates, func(x, y generatorCandidate) int {
-		return cmp.Or(y.likeness-x.likeness, y.wholeness()-x.wholeness())
+		return cmp.Or(y.rank-x.rank, y.likeness-x.likeness, y.wholeness()-x.wholeness())
 	})
 	return candidates
 }

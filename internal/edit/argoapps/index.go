@@ -49,6 +49,8 @@ type Index struct {
 	// readerLists caches the results of readerListOf.
 	readerLists *concurrent.Cache[readFile, readerList]
 	knownWords  func() knownWords
+	// parents caches the results of App.parent, by the owner.
+	parents *concurrent.Cache[*graph.Pair, *parentChart]
 }
 
 // App is one source of an Application. An Application or a set that yields no source is an App too, which fails to load.
@@ -117,6 +119,7 @@ func (x *Index) listKnown() {
 	x.owned = map[*graph.Pair][]*App{}
 	x.byPair = &concurrent.Cache[*graph.Pair, []*App]{}
 	x.readerLists = &concurrent.Cache[readFile, readerList]{}
+	x.parents = &concurrent.Cache[*graph.Pair, *parentChart]{}
 	x.knownWords = sync.OnceValue(x.findKnownWords)
 	for _, p := range x.found.Map.Deployed() {
 		if !p.After.Guessed {
@@ -201,7 +204,7 @@ func (a *App) Namespace() string {
 	return kubefields.NestedString(a.Pair.After.Destination(), "namespace")
 }
 
-// Inputs returns the files and folders of this repo that the app is made from, those of its owners' manifests and generators too.
+// Inputs returns the files and folders of this repo that the app is made from, those of its owners' manifests, generators and charts too.
 func (a *App) Inputs() (paths []string) {
 	if a.Input != nil {
 		paths = slices.Clone(a.Input.Reads.Paths)
@@ -210,7 +213,7 @@ func (a *App) Inputs() (paths []string) {
 		if written, _ := p.After.Written(); written != nil {
 			paths = append(paths, p.After.File)
 		}
-		paths = append(paths, p.After.GeneratorFiles()...)
+		paths = append(paths, p.After.GeneratorPaths()...)
 	}
 	slices.Sort(paths)
 	return slices.Compact(paths)

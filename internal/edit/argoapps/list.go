@@ -79,6 +79,9 @@ type Listed struct {
 	EditFile string `json:"editFile,omitempty"`
 	// OwnFiles holds all value files that can take an edit, lowest precedence first.
 	OwnFiles []string `json:"ownFiles,omitempty"`
+	// ParentFile is the file of the parent chart that has values for the app alone, as far as names tell that. It is "" if the app
+	// has an EditFile or an EditFolder.
+	ParentFile string `json:"parentFile,omitempty"`
 	// EditFolder is the folder of an app without a chart, if that has all files which can take an edit.
 	EditFolder string `json:"editFolder,omitempty"`
 	// Problem says why the app cannot be rendered, as far as its files show that. Broken is true if Argo CD cannot either.
@@ -154,6 +157,9 @@ func (a *App) describe() Listed {
 	}
 	if a.Pair.After.DoubtOfRepo() == nil {
 		item.OwnFiles = a.OwnFiles()
+	}
+	if item.EditFile == "" && item.EditFolder == "" {
+		item.ParentFile = a.fileInParent()
 	}
 	if failure := a.failure(); failure != nil {
 		item.Problem = a.Err().Error()

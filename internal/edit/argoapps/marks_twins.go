@@ -8,6 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/environment"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
 )
 
 // This file learns the words that tell an app from the other known apps, such as a team's own word for an environment.
@@ -102,6 +103,27 @@ func (a *App) findName() appName {
 	}
 	name.teamWords = group.Where(a.nameWords(), func(word string) bool { return slices.ContainsFunc(a.shapesWithout(word), hasTwin) })
 	return name
+}
+
+// isTwinOf reports whether a known app has the same chart and value files, but for other words in place of some words of the app's
+// name. Those stand both in its name and in the path of its last file.
+func (a *App) isTwinOf(other *App, words []string) bool {
+	if other.IsAssumed() || other.Pair == a.Pair || !other.IsChart() || other.originOfWorkloads() != a.originOfWorkloads() {
+		return false
+	}
+	own, others := a.valueFiles(), other.valueFiles()
+	last := len(own) - 1
+	isSameFile := func(x, y render.Slot) bool { return x.Name == y.Name }
+	if len(others) != len(own) || !slices.EqualFunc(own[:last], others[:last], isSameFile) {
+		return false
+	}
+	otherWords := group.Where(other.nameWords(), func(word string) bool { return !slices.Contains(a.nameWords(), word) })
+	without := func(text string, dropped []string) []string {
+		return group.Where(environment.Words(text), func(word string) bool { return !slices.Contains(dropped, word) })
+	}
+	hasSameName := slices.Equal(without(a.Pair.After.Name, words), without(other.Pair.After.Name, otherWords))
+	hasSamePath := slices.Equal(without(own[last].Name, words), without(others[last].Name, otherWords))
+	return len(otherWords) > 0 && hasSameName && hasSamePath
 }
 
 // wordsApartFromSiblings returns the words of the app's name that another app of its owner lacks.

@@ -139,14 +139,33 @@ func (a *App) findOwnValueFiles(name appName) []string {
 		file.isByTool = a.isWrittenByTool(slot)
 		file.isMissing = slot.IsMissing
 		files = append(files, file)
-		if slices.Contains(a.GeneratorFiles(), slot.Name) && a.isGeneratedAloneBy(name, slot.Name) {
+		if slices.Contains(a.filesOfSet(), slot.Name) && a.isGeneratedAloneBy(name, slot.Name) {
 			generating = append(generating, slot.Name)
 		}
 	}
 	if files == nil {
 		files = append(files, name.mark(a.inWorkTree().DefaultsFile()))
 	}
-	return group.Once(append(ownValueFiles(files), generating...))
+	own := ownValueFiles(files)
+	if len(own) == 0 && a.isToldFromTwinByLast(files) {
+		own = []string{files[len(files)-1].path}
+	}
+	return group.Once(append(own, generating...))
+}
+
+// isToldFromTwinByLast reports whether the last of some value files is for one cluster or tenant of the app. For feed-acme, that is
+// tenants/acme.yaml after envs/prod/feed.yaml. A known twin has to read another file in its place, and all earlier files too. Those
+// have to have the rest of the name, since services/api.yaml after envs/prod.yaml is rather for all environments of shop-api.
+func (a *App) isToldFromTwinByLast(files []markedPath) bool {
+	last, earlier := files[len(files)-1], files[:len(files)-1]
+	if !last.isCandidate || last.isByTool || last.isMissing || !hasAll(marksOf(files), a.nameWords()) {
+		return false
+	}
+	inLast := group.Where(last.marks, func(word string) bool { return !slices.Contains(marksOf(earlier), word) })
+	if len(earlier) == 0 || len(inLast) == 0 {
+		return false
+	}
+	return slices.ContainsFunc(a.index.ReadersOf(earlier[0].path), func(other *App) bool { return a.isTwinOf(other, inLast) })
 }
 
 // isWrittenByTool reports whether a value file is encrypted or generated. A missing one is if it is named for secrets.

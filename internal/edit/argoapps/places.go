@@ -23,7 +23,7 @@ type Place struct {
 	File string `json:"file"`
 	// Field is the field of the Application's Helm options, or "" for a file of values.
 	Field string `json:"field,omitempty"`
-	// Line is that of a value in the generator of an ApplicationSet, or 0 for any other place.
+	// Line is that of a value in the generator of an ApplicationSet or in a file of a parent chart, or 0 for any other place.
 	Line int `json:"line,omitempty"`
 	// Apps holds all apps that read the place. Other places can share the slice.
 	Apps []string `json:"apps"`
@@ -45,7 +45,7 @@ type Place struct {
 	hasOtherKnownReader bool
 	// isNew is true for an optional value file that does not exist yet.
 	isNew bool
-	// isTemplate is true for a field that the template of an ApplicationSet makes.
+	// isTemplate is true for a field that the template of an ApplicationSet or of a parent chart makes.
 	isTemplate bool
 }
 
@@ -60,7 +60,8 @@ const (
 	newValuesObject
 	// parameters only takes the keys that it has.
 	parameters
-	// generatorValue is a scalar in the generator of an ApplicationSet. It is no layer, and only takes the keys that it reaches.
+	// generatorValue is a value in the generator of an ApplicationSet, or in a file of a parent chart. It is no layer, and only takes
+	// the keys that it reaches.
 	generatorValue
 )
 
@@ -104,8 +105,8 @@ func (p Place) IsPlainText() bool { return p.Obstacle != isEncrypted && p.Obstac
 // CanBeNamed reports whether --file lets the place take an edit.
 func (p Place) CanBeNamed() bool { return p.Obstacle == "" || p.IsMissing() || p.IsUnapplied() }
 
-// IsOfSet reports whether the place is in the template or in a generator of an ApplicationSet.
-func (p Place) IsOfSet() bool { return p.isTemplate || p.kind == generatorValue }
+// IsOfOwner reports whether the place is in the template or among the values of the app's ApplicationSet or parent chart.
+func (p Place) IsOfOwner() bool { return p.isTemplate || p.kind == generatorValue }
 
 // IsMissing reports whether the place is a file that does not exist, and that --file can create.
 func (p Place) IsMissing() bool { return p.Obstacle == isMissing }
@@ -239,6 +240,9 @@ func (a *App) placeOfField(field string, kind placeKind) Place {
 		place.Obstacle = "it is the template of the ApplicationSet " + a.Pair.Owner.Name()
 		place.isTemplate = true
 		place.setReaders(a.withSiblings())
+	case written == nil && a.parent() != nil:
+		place.Obstacle = "no value of the parent chart " + a.Pair.Owner.Name() + " was found to reach the key"
+		place.isTemplate = true
 	case written == nil && a.Pair.Owner != nil:
 		place.Obstacle = a.Pair.Owner.Name() + " generates the Application"
 		place.setReaders(a.withSiblings())

@@ -27,6 +27,8 @@ type Stack struct {
 	Edited map[string][]byte
 
 	chart rendered.Chart
+	// origins holds the lines of the parent chart's files that are known to set keys. Of two for one key, the later counts.
+	origins []keyOrigin
 }
 
 // Layer is one source of a chart's values, with the place that has it.
@@ -96,7 +98,7 @@ func (a *App) layersOf(c rendered.Chart, parsed []render.Layer, merged map[strin
 		layer.Values = withWholeLists(layer.Values, merged)
 		layers = append(layers, Layer{Layer: layer, Place: place})
 	}
-	return layers
+	return a.withTemplateOfParent(layers)
 }
 
 // ID returns the name and the namespace of a chart's release.
@@ -188,7 +190,7 @@ func (s *Stack) WhyOtherValue(key values.Path) string {
 	i := s.highestThatSets(key)
 	switch {
 	case i >= 0 && s.Layers[i].Place.isTemplate:
-		return "the ApplicationSet makes it from the same value of its generator as another key"
+		return "the " + s.App.kindOfOwner() + " makes it from the same value as another key"
 	case i >= 0 && s.Layers[i].Place.kind == parameters:
 		return "Argo CD takes a $ in a parameter for a variable, and Helm parses the rest"
 	case s.chart.Kustomization != "":

@@ -102,21 +102,27 @@ func (e *editor) editField(place Place, document []byte, field values.Path, chan
 		return e.editValues(place.File, document, nil, []Change{{Key: field, Value: withParameters(old, changes)}})
 	}
 	inline, _ := old.(string)
-	edited, err := e.editValues(place.String(), []byte(inline), nil, changes)
+	block, err := e.editBlock(place.String(), inline, changes)
 	if err != nil {
 		return nil, err
 	}
-	if len(edited) == 0 {
+	if block == "" {
 		return e.editValues(place.File, document, nil, []Change{{Key: field, Value: treediff.Absent{}}})
 	}
-	if inline != "" && !strings.HasSuffix(inline, "\n") { // The block keeps its indicator, as in "values: |-".
-		edited = bytes.TrimSuffix(edited, []byte("\n"))
-	}
-	edited, err = e.editValues(place.File, document, nil, []Change{{Key: field, Value: string(edited)}})
+	edited, err := e.editValues(place.File, document, nil, []Change{{Key: field, Value: block}})
 	if err != nil {
 		return nil, err
 	}
 	return yamltext.WithUnchangedLinesOf(document, edited), nil
+}
+
+// editBlock returns a string of YAML with some changes.
+func (e *editor) editBlock(name, block string, changes []Change) (string, error) {
+	edited, err := e.editValues(name, []byte(block), nil, changes)
+	if block != "" && !strings.HasSuffix(block, "\n") { // The block keeps its indicator, as in "values: |-".
+		edited = bytes.TrimSuffix(edited, []byte("\n"))
+	}
+	return string(edited), err
 }
 
 // editValuesObject is editField for helm.valuesObject. If that hides helm.values, it stays as {} when it loses its last key,

@@ -153,7 +153,7 @@ func (a *appChange) whyNotWritten(miss linesearch.Miss) string {
 		readers = "both " + place.Apps[0] + " and " + place.Apps[1]
 	}
 	switch {
-	case place.Obstacle != "" && place.IsOfSet():
+	case place.Obstacle != "" && place.IsOfOwner():
 		return sets + ", but " + place.Obstacle + "; edit the file by hand"
 	case place.Obstacle != "":
 		return sets + ", but " + place.Obstacle

@@ -59,7 +59,7 @@ func (d keyDescriber) describe(ctx context.Context, source keysearch.Source) Fie
 	var generator *argoapps.Place
 	if stack := d.app.Stack(); stack != nil {
 		generator = stack.GeneratorOf(ctx, d.plainPath(source.Key))
-		file, hasPlace := stack.FileToName(argoapps.Change{Key: itempath.Key(source.Key), Value: source.Takes}, generator)
+		file, hasPlace := stack.FileToName(ctx, argoapps.Change{Key: itempath.Key(source.Key), Value: source.Takes}, generator)
 		key.NeedsFile = file != ""
 		if key.NeedsFile {
 			key.Command = key.Command.With("--file", file)

@@ -54,8 +54,8 @@ func (n *Node) WithLines() *Node {
 	return located
 }
 
-// WithFiles returns a loaded Application as it would be if some files had other texts. Its owners stay as they are, but a set
-// generates its options for Helm and Kustomize again. It has no children. The texts must not add or remove a manifest.
+// WithFiles returns a loaded Application as it would be if some files had other texts. Its owners stay as they are, but a set or
+// a parent chart generates its options for Helm and Kustomize again. It has no children. The texts must not add or remove a manifest.
 func (n *Node) WithFiles(ctx context.Context, files map[string][]byte) *Node {
 	side := &Side{Side: n.Side.With(files), Graph: n.Side.Graph, Loader: n.Side.Loader}
 	declaration := n.withRegeneratedOptions(ctx, files)

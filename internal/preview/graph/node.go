@@ -73,6 +73,9 @@ type Node struct {
 	Clusters clusters
 	// Assumptions holds what was taken for granted to load the node. They hold for all that it owns too.
 	Assumptions []result.Assumption
+
+	// lastRender is the latest result of renderedWith.
+	lastRender atomic.Pointer[editedRender]
 }
 
 // Node returns the node of a declaration. The owner is nil for a root.

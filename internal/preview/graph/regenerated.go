@@ -7,11 +7,12 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// This file runs the generators of a set again, on edited files.
+// This file runs the generators of a set again, on edited files. parent.go does the same for a parent chart.
 
 func generatorsField() values.Path { return values.PathOf("spec", "generators") }
 
@@ -27,8 +28,27 @@ func (n *Node) GeneratorFiles() []string {
 	return append([]string{n.File}, n.reads.Paths...)
 }
 
-// GeneratedFrom returns the GeneratorFiles of the set that has generated an Application, or nil.
-func (n *Node) GeneratedFrom() []string { return n.finder.GeneratorFiles() }
+// GeneratorPaths returns the GeneratorFiles of a set, or the files and folders of this repo from which a parent chart is rendered.
+// It returns nil for any other node.
+func (n *Node) GeneratorPaths() []string {
+	chart := n.ParentChart()
+	if chart == nil {
+		return n.GeneratorFiles()
+	}
+	if written, _ := n.Written(); written != nil {
+		return append([]string{n.File}, chart.Reads.Paths...)
+	}
+	return slices.Clip(chart.Reads.Paths)
+}
+
+// GeneratedFrom returns the GeneratorPaths of the set or the parent chart that has generated an Application, or nil.
+func (n *Node) GeneratedFrom() changeset.Paths { return pathsOf(n.finder.GeneratorPaths()) }
+
+func pathsOf(names []string) changeset.Paths {
+	paths := changeset.Paths{}
+	paths.Add(names...)
+	return paths
+}
 
 // numberWithGenerators returns the number that Written gives a set, or -1 if a chart or a Kustomize patch makes its generators.
 func (n *Node) numberWithGenerators() int {
@@ -42,11 +62,15 @@ func (n *Node) numberWithGenerators() int {
 // UpdatesApps reports whether the applicationsSync policy of a set lets it change the Applications that it has created.
 func (n *Node) UpdatesApps() bool { return setMay(n, "update") }
 
-// Regenerated returns a loaded set as it would be if some files had other texts. Its Children need not be loaded. It returns an error
-// if the texts change more of the set than its generators, as an anchor can.
+// Regenerated returns a loaded set or parent chart as it would be if some files had other texts. Its Children need not be loaded. It
+// returns an error if the texts change more of a set than its generators, as an anchor can, or if the chart does not render.
 func (n *Node) Regenerated(ctx context.Context, files map[string][]byte) (*Node, error) {
-	if !n.generatesFrom(files) {
+	inputs := n.inputsAmong(files)
+	if len(inputs) == 0 {
 		return n, nil
+	}
+	if !n.isSet() {
+		return n.renderedWith(ctx, inputs)
 	}
 	side := &Side{Side: n.Side.With(files), Graph: n.Side.Graph, Loader: n.Side.Loader}
 	set := &Node{Declaration: n.Declaration, Side: side, namespace: n.namespace, depth: n.depth}
@@ -68,9 +92,12 @@ func (n *Node) Regenerated(ctx context.Context, files map[string][]byte) (*Node,
 	return set, nil
 }
 
-// generatesFrom reports whether one of some edited files is among the GeneratorFiles of a node, which may be nil.
-func (n *Node) generatesFrom(files map[string][]byte) bool {
-	return slices.ContainsFunc(n.GeneratorFiles(), func(file string) bool { return files[file] != nil })
+// inputsAmong returns those of some edited files that the GeneratorPaths of a node cover. The node may be nil.
+func (n *Node) inputsAmong(files map[string][]byte) map[string][]byte {
+	paths := pathsOf(n.GeneratorPaths())
+	inputs := maps.Clone(files)
+	maps.DeleteFunc(inputs, func(file string, text []byte) bool { return text == nil || !paths.Covers(file) })
+	return inputs
 }
 
 func differOnlyInGenerators(a, b object) bool {
@@ -87,10 +114,10 @@ func (n *Node) Child(name string) *Node {
 	return nil
 }
 
-// withRegeneratedOptions returns the declaration of an Application with the options for Helm and Kustomize that its set generates
-// from some edited files. The declaration stays as it is if no set reads those files, or if the set no longer generates the name.
+// withRegeneratedOptions returns the declaration of an Application with the options for Helm and Kustomize that its set or
+// parent chart generates from some edited files. The declaration stays as it is if that reads none of them, or no longer generates the name.
 func (n *Node) withRegeneratedOptions(ctx context.Context, files map[string][]byte) *Declaration {
-	if !n.finder.generatesFrom(files) {
+	if len(n.finder.inputsAmong(files)) == 0 {
 		return n.Declaration
 	}
 	set, err := n.finder.Regenerated(ctx, files)
@@ -107,7 +134,12 @@ func (n *Node) withRegeneratedOptions(ctx context.Context, files map[string][]by
 		source := kubefields.NestedMap(values.At(tree, at))
 		for _, tool := range []string{render.ToolHelm, render.ToolKustomize} {
 			options := kubefields.NestedMap(values.At(generated.Tree, at), tool)
-			if source[tool] != nil && options != nil {
+			switch {
+			case source == nil:
+			case options == nil && !n.finder.isSet():
+				delete(source, tool)
+			case options == nil:
+			case source[tool] != nil, !n.finder.isSet(): // A chart can leave out options that would be empty.
 				source[tool] = options
 			}
 		}

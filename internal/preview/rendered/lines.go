@@ -71,9 +71,10 @@ func Lines(ctx context.Context, n *graph.Node, in *graph.Input, read func(string
 			a.Kustomization = file
 		}
 	}
-	for _, file := range n.GeneratedFrom() {
-		if edited[file] != nil {
-			earlier[file] = edited[file]
+	generatedFrom := n.GeneratedFrom()
+	for file, text := range edited {
+		if text != nil && generatedFrom.Covers(file) {
+			earlier[file] = text
 		}
 	}
 	for file := range edited {

@@ -120,8 +120,8 @@ func (v View) narrowSources(table report.Group, width int) report.Group {
 	return table
 }
 
-// editPlace returns the file that takes an app's new keys, or the folder of an app without a chart, or "". With -o wide, the app's
-// other own files follow that file.
+// editPlace returns the file that takes an app's new keys, the folder of an app without a chart, its file in a parent chart, or "".
+// With -o wide, the app's other own files follow that file.
 func (v View) editPlace(a argoapps.Listed) string {
 	if a.EditFile == "" && a.EditFolder != "" {
 		return a.EditFolder + "/"
@@ -129,5 +129,5 @@ func (v View) editPlace(a argoapps.Listed) string {
 	if v.Wide && a.EditFile != "" {
 		return strings.Join(group.Once(append([]string{a.EditFile}, a.OwnFiles...)), ",")
 	}
-	return a.EditFile
+	return cmp.Or(a.EditFile, a.ParentFile)
 }
