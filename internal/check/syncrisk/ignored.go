@@ -94,7 +94,9 @@ func (g ignoring) mark(o *Object, e Edit) {
 		return
 	}
 	synced := change{id: e.ID, before: compared.Before, after: compared.After, differences: compared.differences, answer: e.Answer}
-	needsIgnored := map[RiskKind]bool{LeavesNodes: leftNodes(synced) == nil, Restart: restart(synced) == nil, Image: newImages(synced) == nil}
+	needsIgnored := map[RiskKind]bool{
+		OlderDatabase: olderDatabase(synced) == nil, LeavesNodes: leftNodes(synced) == nil, Restart: restart(synced) == nil, Image: newImages(synced) == nil,
+	}
 	for i, r := range o.Risks {
 		if o.onlyIgnored || needsIgnored[r.Kind] {
 			o.Risks[i].await(syncWithoutRespect)

@@ -30,6 +30,7 @@ type RiskKind string
 // The kinds of risk, worst first.
 const (
 	DataLoss        RiskKind = "data-loss"
+	OlderDatabase   RiskKind = "older-database"
 	Refused         RiskKind = "refused"
 	Immutable       RiskKind = "immutable"
 	BrokenReference RiskKind = "broken-reference"
@@ -45,7 +46,9 @@ const (
 
 // RiskKinds returns all kinds, worst first. The table of rules has each under the same name, with its class.
 func RiskKinds() []RiskKind {
-	return []RiskKind{DataLoss, Refused, Immutable, BrokenReference, PodSecurity, LimitRange, Conflict, BreakingCRD, LeavesNodes, Prune, Restart, Image}
+	return []RiskKind{
+		DataLoss, OlderDatabase, Refused, Immutable, BrokenReference, PodSecurity, LimitRange, Conflict, BreakingCRD, LeavesNodes, Prune, Restart, Image,
+	}
 }
 
 // Finding returns the risk as a warning about an object. The rule is the name of the risk's kind. Mask the risk and the ID first.

@@ -28,7 +28,7 @@ func worstEffect(apps []result.App) string {
 	isNewFailure := func(a result.App) bool { return a.Result == result.Failed && !a.FailsInBase }
 	isFailure := func(a result.App) bool { return a.Result == result.Failed }
 	return cmp.Or(
-		riskWords(apps, syncrisk.DataLoss),
+		riskWords(apps, syncrisk.DataLoss, syncrisk.OlderDatabase),
 		appWordsWithCause(apps, isNewFailure, "Breaks the rendering of "),
 		riskWords(apps, syncrisk.Refused, syncrisk.Immutable, syncrisk.BrokenReference),
 		riskWords(apps, syncrisk.PodSecurity, syncrisk.LimitRange, syncrisk.Conflict, syncrisk.BreakingCRD, syncrisk.LeavesNodes),
@@ -242,6 +242,8 @@ func (e effect) predicate() (verb, rest string) {
 		return "make", "two apps overwrite " + subject
 	case syncrisk.BreakingCRD:
 		return "make", "a breaking change to " + subject
+	case syncrisk.OlderDatabase:
+		return "take", subject + " back to an older major version"
 	case syncrisk.LeavesNodes:
 		return "take", subject + " off nodes"
 	case syncrisk.Restart:

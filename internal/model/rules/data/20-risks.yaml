@@ -14,6 +14,17 @@ rules:
     kubectl apl values wiki --set persistence.enabled=false --write \
       --accept-data-loss=docs/persistentvolumeclaim/wiki
 
+- id: older-database
+  severity: warning
+  class: harm
+  meaning: a database goes back a major version
+  cause: >-
+    A database cannot open the data of a newer major version. Once the upgrade has run, the older server does not start, or its operator refuses the change.
+  fix: >-
+    Keep the newer version, and restore a backup into a new database if you need the older one. Confirm only if the upgrade has never run.
+  example: |-
+    image: postgres:17  # was postgres:18
+
 - id: refused
   severity: warning
   class: futile
