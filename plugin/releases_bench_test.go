@@ -94,3 +94,51 @@ func BenchmarkReleases(b *testing.B) {
 		return sum
 	})
 }
+
+// BenchmarkReleasesOfChild compares the CPU time of history for ten releases of one app with eleven renders of its parent chart. That
+// chart makes 80 Applications, and reads the tag of each from a file. 800 commits between those releases are for the other apps.
+//
+//bench:bound
+func BenchmarkReleasesOfChild(b *testing.B) {
+	const children, commits = 80, 810
+	layout := &hiddenLayout{files: map[string]string{"parent/Chart.yaml": "apiVersion: v2\nname: parent\nversion: 1.0.0\n"}}
+	layout.addChart()
+	layout.files["root.yaml"] = teamApplication("root", folderSource("parent"))
+	layout.files["parent/templates/apps.yaml"] = "{{- range $name, $values := .Values.apps }}\n---\n" + teamApplication("{{ $name }}",
+		folderSource(webChart+`, helm: {valuesObject: {image: "shop:{{ $.Files.Get (print "tags/" $name) }}", podAnnotations: {{ toJson $values }} }}`)) + "{{- end }}\n"
+	layout.files["parent/values.yaml"] = "apps:\n"
+	for child := range children {
+		layout.files[fmt.Sprintf("parent/tags/app-%d", child)] = "v0"
+		layout.files["parent/values.yaml"] += fmt.Sprintf("  app-%d:\n", child)
+		for note := range 50 {
+			layout.files["parent/values.yaml"] += fmt.Sprintf("    note-%d: a note about this app\n", note)
+		}
+	}
+	repo := gittest.NewWith(b, layout.files)
+	repo.Git(b, "remote", "add", "origin", teamRepoURL)
+	var stream bytes.Buffer
+	for n := 1; n <= commits; n++ {
+		fmt.Fprintf(&stream, "commit refs/heads/main\ncommitter Ada <a@example.test> %d +0000\ndata 7\nRelease\n", 1_700_000_000+n)
+		if n == 1 {
+			stream.WriteString("from refs/heads/main^0\n")
+		}
+		fmt.Fprintf(&stream, "M 100644 inline parent/tags/app-%d\ndata 5\nv%04d\n", n%children, n)
+	}
+	_, err := repo.Try(stream.Bytes(), "fast-import", "--quiet")
+	fixture.Check(b, err)
+	repo.Git(b, "reset", "-q", "--hard")
+	ours := func() time.Duration {
+		out, cpu := cpuOf(b, "../bin/kubectl-apl", "history", "app-40", "--repo", repo.Dir)
+		if releases := strings.Count(string(out), " Release\n"); releases != 10 {
+			b.Fatalf("%d releases are listed:\n%.500s", releases, out)
+		}
+		return cpu
+	}
+	render := cpuTimer(b, "helm", "template", filepath.Join(repo.Dir, "parent"))
+	speed.HoldToRatio(b, 3, "x-helm", ours, func() (sum time.Duration) {
+		for range 11 {
+			sum += render()
+		}
+		return sum
+	})
+}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/environment"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/output"
@@ -65,6 +66,30 @@ func (a *Apps) One(name string) (NamedApp, error) {
 	return NamedApp{}, fmt.Errorf("%q fits %d apps; name one of %s", name, len(apps), phrase.List(names, few))
 }
 
+// Each is like One, but a pattern or the name of a set can mean several Applications.
+func (a *Apps) Each(name string) (apps []NamedApp, _ error) {
+	one, err := a.One(name)
+	named := group.Where(a.named(name), func(p *graph.Pair) bool { return !p.IsSet() })
+	isPattern := strings.ContainsAny(name, "*?") || slices.ContainsFunc(a.named(name), (*graph.Pair).IsSet)
+	if !isPattern || len(named) == 0 {
+		return []NamedApp{one}, err
+	}
+	for _, p := range named {
+		apps = append(apps, NamedApp{Pair: p, Among: a, NameToday: p.Name()})
+	}
+	return apps, nil
+}
+
+// All returns the known Applications, and those that are only assumed, with the names that One gives them.
+func (a *Apps) All() (apps []NamedApp) {
+	a.useLongNames()
+	a.Pairs = group.Once(slices.Concat(a.Pairs, a.Map.Load(a.Map.Others())))
+	for _, p := range group.Where(a.Pairs, func(p *graph.Pair) bool { return !p.IsSet() }) {
+		apps = append(apps, NamedApp{Pair: p, Among: a, NameToday: p.Name()})
+	}
+	return apps
+}
+
 func (a *Apps) useLongNames() {
 	if !a.request.LongNames {
 		a.request.LongNames = true
@@ -83,7 +108,7 @@ func (a *Apps) OneAtRevision(ctx context.Context, text string) (NamedApp, error)
 		return NamedApp{}, a.errOfRevision(text)
 	}
 	if !a.Has(name) { // The app may have been renamed or removed since.
-		past, err := a.at(ctx, commit)
+		past, err := a.At(ctx, commit)
 		if err != nil {
 			return NamedApp{}, err
 		}
@@ -112,8 +137,8 @@ func (a *Apps) errOfRevision(text string) error {
 	return graph.ErrNoneNamed(text, a.Pairs)
 }
 
-// at finds the apps of a commit. They share the processes of a, so they are not closed themselves.
-func (a *Apps) at(ctx context.Context, commit string) (*Apps, error) {
+// At finds the apps of a commit, or of a tree. They share the processes of a, so they are not closed themselves.
+func (a *Apps) At(ctx context.Context, commit string) (*Apps, error) {
 	repo, err := a.repo.At(ctx, commit)
 	if err != nil {
 		return nil, err
@@ -123,10 +148,16 @@ func (a *Apps) at(ctx context.Context, commit string) (*Apps, error) {
 
 // At returns the same Application in a commit, and reports whether that has it. Its files can have other names there.
 func (a NamedApp) At(ctx context.Context, commit string) (_ NamedApp, exists bool, _ error) {
-	past, err := a.Among.at(ctx, commit)
+	past, err := a.Among.At(ctx, commit)
 	if err != nil {
 		return NamedApp{}, false, err
 	}
+	same, exists := a.In(ctx, past, commit)
+	return same, exists, nil
+}
+
+// In is like At, and takes the apps of the commit.
+func (a NamedApp) In(ctx context.Context, past *Apps, commit string) (_ NamedApp, exists bool) {
 	same := a.namesakesIn(past)
 	if today := a.namesakesIn(a.Among); len(today) > 1 || len(same) > 1 {
 		same = a.amongNamesakes(same, today)
@@ -135,9 +166,9 @@ func (a NamedApp) At(ctx context.Context, commit string) (_ NamedApp, exists boo
 		same = a.beforeMove(ctx, past, commit)
 	}
 	if len(same) != 1 {
-		return NamedApp{}, false, nil
+		return NamedApp{}, false
 	}
-	return NamedApp{Pair: same[0], Among: past, Commit: commit, NameToday: a.NameToday}, true, nil
+	return NamedApp{Pair: same[0], Among: past, Commit: commit, NameToday: a.NameToday}, true
 }
 
 // beforeMove returns an assumed app, which is named after its folder, under the name that it had in a commit. Git can confuse the
@@ -191,6 +222,15 @@ func (a NamedApp) OtherBranch(ctx context.Context) *graph.OtherBranch {
 // Export returns some apps as kubectl apl render prints them, in the same order. They can be of different commits, and all other
 // apps of those commits count in the search for secrets.
 func Export(ctx context.Context, form output.Form, apps ...NamedApp) ([]output.App, error) {
+	return export(ctx, output.Options{Form: form}, apps)
+}
+
+// ExportTrees is like Export with output.Trees, but has only some objects, and so searches fewer other apps.
+func ExportTrees(ctx context.Context, objects []manifest.ID, apps ...NamedApp) ([]output.App, error) {
+	return export(ctx, output.Options{Form: output.Trees, Objects: objects}, apps)
+}
+
+func export(ctx context.Context, options output.Options, apps []NamedApp) ([]output.App, error) {
 	var selected, all []*graph.Pair
 	for _, app := range apps {
 		selected = append(selected, app.Pair)
@@ -202,6 +242,6 @@ func Export(ctx context.Context, form output.Form, apps ...NamedApp) ([]output.A
 	for _, p := range selected {
 		p.Interest = graph.Selected
 	}
-	options := output.Options{Form: form, Detector: apps[0].Among.request.Detector}
+	options.Detector = apps[0].Among.request.Detector
 	return output.Apps(ctx, group.Once(slices.Concat(selected, all)), options)
 }

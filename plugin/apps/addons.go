@@ -111,14 +111,6 @@ func (o *repoOptions) onlyAddOns(ctx context.Context, tree *repotree.Tree, names
 	return report.Distinct(listed.addOns, func(addOn argoapps.Listed) string { return addOn.App })
 }
 
-// refuseAddOns returns an error if some names mean only add-ons. instead says what does the job of the command for those.
-func (o *repoOptions) refuseAddOns(ctx context.Context, tree *repotree.Tree, names []string, instead finding.Advice) error {
-	if addOns := o.onlyAddOns(ctx, tree, names); len(addOns) > 0 {
-		return errForAddOn(o.Cmd.Name(), addOns[0], instead)
-	}
-	return nil
-}
-
 func errForAddOn(feature, addOn string, instead finding.Advice) error {
 	return finding.Errorf("%s is for the platform's own apps, and %s is an add-on; %s", feature, addOn, instead)
 }

@@ -21,6 +21,8 @@ import (
 
 type diffOptions struct {
 	cli.Command
+	// onlyAddOns is true if findApps need not search the charts of the platform's own apps for Applications.
+	onlyAddOns      bool
 	filenames       []string
 	charts          cli.ChartFlags
 	objects, server bool

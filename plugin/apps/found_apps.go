@@ -3,8 +3,11 @@ package apps
 import (
 	"context"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
@@ -32,6 +35,9 @@ func (o *diffOptions) findApps(ctx context.Context, names ...string) (foundApps,
 		withoutRevision, _ := opened.repo.CutRevision(ctx, name)
 		opened.request.FetchFor = append(opened.request.FetchFor, name, withoutRevision)
 	}
+	if o.onlyAddOns {
+		opened.request.MayDeclare = isNotOfPlatform
+	}
 	apps, err := preview.FindApps(ctx, opened.repo, opened.request)
 	if err != nil {
 		opened.repo.Close()
@@ -45,4 +51,42 @@ func (o *repoOptions) findApps(ctx context.Context, names ...string) (foundApps,
 	options := previewOptions(&o.Command, o.charts, o.argo)
 	options.base.schemaDir = o.schemaDir
 	return options.findApps(ctx, names...)
+}
+
+// pastApps holds the apps of the work tree, with the clone in which their earlier versions are read.
+type pastApps struct {
+	releases.Request
+	found foundApps
+}
+
+// Close ends the processes of the apps and of their repo.
+func (p pastApps) Close() { p.found.Close() }
+
+// openPast is like findApps, and opens the history too.
+func (o *repoOptions) openPast(ctx context.Context, names ...string) (pastApps, error) {
+	options := previewOptions(&o.Command, o.charts, o.argo)
+	options.base.schemaDir = o.schemaDir
+	options.onlyAddOns = o.ArgoRoot == ""
+	found, err := options.findApps(ctx, names...)
+	if err != nil {
+		return pastApps{}, err
+	}
+	clone, err := history.Open(ctx, found.repo.Root)
+	if err == nil {
+		_, err = clone.Head(ctx)
+	}
+	if err != nil {
+		found.Close()
+		return pastApps{}, err
+	}
+	return pastApps{Request: releases.Request{Apps: found.Apps, Clone: clone, Detector: found.request.Detector, Warn: o.Warn}, found: found}, nil
+}
+
+// revertOf returns the git revert that takes a commit back, or "" if there is none, and a sentence about it.
+func (o *repoOptions) revertOf(ctx context.Context, undo *releases.Undo) (command finding.Advice, note string, _ error) {
+	revert, err := undo.Revert(ctx)
+	if revert.Arguments != nil {
+		command = o.Repo.Git(revert.Arguments...)
+	}
+	return command, revert.Note, err
 }

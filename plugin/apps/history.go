@@ -4,6 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -23,26 +27,30 @@ type historyOptions struct {
 	repoOptions
 	path  string
 	limit int
+	since string
+	// earliest is the time of --since, or zero.
+	earliest time.Time
 }
 
 // NewCmdHistory returns the command kubectl apl history.
 func NewCmdHistory(streams cli.Streams, env cli.Env) *cobra.Command {
 	o := &historyOptions{Command: cli.NewCommand(streams, env, nil)}
 	f := o.Define(o.run, &cobra.Command{
-		Use:   "history [APP] [--limit N] [--path KEY]",
+		Use:   "history [APP] [--since DURATION] [--path KEY]",
 		Short: "List the commits that changed an app, and the way back",
-		Long: `Lists the commits that changed an app's objects, newest first, with its images.
-On App Platform, it lists the changed values, and without APP those of all apps.`,
-		Example: `  # Find the release before the last
-  kubectl apl history wiki
+		Long: `Lists the commits that changed an app, or any app, newest first. Each has the
+time at which it arrived, and its fields or values, old and new.`,
+		Example: `  # See what has changed in all apps
+  kubectl apl history --since 2h
 
-  # Show the changes of one key of a platform app, for a script
+  # Show the changes of one field or key, for a script
   kubectl apl history wiki --path replicas -o json`,
 		Args:              cobra.MaximumNArgs(1),
 		ValidArgsFunction: o.completeOneTarget(o.completeApp(cli.CompleteApps(cli.RepoApps(&o.Repo.Dir)).App)),
 	})
-	f.IntVar(&o.limit, "limit", defaultReleases, "list at most `N` commits; on App Platform, only if given")
-	f.StringVar(&o.path, "path", "", "on App Platform, show only `KEY`: a.b, env[0], a[\"b.c\"]")
+	f.StringVar(&o.since, "since", "", "list only what has arrived in the last `DURATION`, such as 2h or 3d")
+	f.IntVar(&o.limit, "limit", defaultReleases, "list at most `N` commits; for App Platform or --since, more by default")
+	f.StringVar(&o.path, "path", "", "show only the field or value `KEY`, such as replicas or a.b")
 	f.Complete("path", o.completePaths)
 	f.ReadsRepo()
 	o.charts.Add(f, false)
@@ -59,19 +67,14 @@ func (o *historyOptions) completePaths(cmd *cobra.Command, args []string, word s
 }
 
 func (o *historyOptions) run(ctx context.Context, args []string) error {
-	named, _ := itempath.Parse(o.path) // values.ParsePath below reports an invalid path.
-	if itempath.HasSelector(named) {   // such as env[name=A]
-		return fmt.Errorf("--path: use the list's key, %s; values --blame takes a path by identity", itempath.Key(named))
-	}
-	path, err := values.ParsePath(o.path)
-	if err != nil {
-		return fmt.Errorf("--path: %w", err)
-	}
-	if o.limit < 1 {
-		return errors.New("--limit must be 1 or more")
+	if err := o.checkFlags(args); err != nil {
+		return err
 	}
 	o.Streams.Busy(ctx, "reading the history")
-	if o.IsArgoRepo(ctx) {
+	switch isArgoRepo := o.IsArgoRepo(ctx); {
+	case isArgoRepo && len(args) == 0:
+		return o.listRecent(ctx)
+	case isArgoRepo:
 		return o.listReleases(ctx, args)
 	}
 	tree, err := cli.OpenTree(o.Repo.Dir)
@@ -84,7 +87,7 @@ func (o *historyOptions) run(ctx context.Context, args []string) error {
 		return err
 	}
 	if len(args) == 0 {
-		return o.listRecent(ctx, tree, clone)
+		return o.listRecentOfPlatform(ctx, tree, clone)
 	}
 	if len(o.onlyAddOns(ctx, tree, args)) > 0 {
 		return o.listReleases(ctx, args)
@@ -92,7 +95,64 @@ func (o *historyOptions) run(ctx context.Context, args []string) error {
 	if err := o.RefuseArgoFlags("filename", "kube-version", "api-versions"); err != nil {
 		return err
 	}
-	request, err := o.request(ctx, tree, clone, args[0])
+	return o.listValues(ctx, tree, clone, args[0])
+}
+
+// checkFlags returns an error for a flag that cannot be meant, and sets o.earliest.
+func (o *historyOptions) checkFlags(args []string) error {
+	switch {
+	case o.limit < 1:
+		return errors.New("--limit must be 1 or more")
+	case o.path != "" && len(args) == 0:
+		return errors.New("--path needs an app; name one")
+	case !o.Cmd.Flags().Changed("since"):
+		return nil
+	}
+	duration, err := parseDuration(o.since)
+	if err != nil || duration <= 0 {
+		return fmt.Errorf("--since %q is no duration; pass one such as 30m, 2h or 3d", o.since)
+	}
+	o.earliest = o.Env.Now().Add(-duration)
+	return nil
+}
+
+// parseDuration is time.ParseDuration, and also takes a number of days, such as 3d.
+func parseDuration(text string) (time.Duration, error) {
+	const hoursOfDay = 24
+	days, isInDays := strings.CutSuffix(text, "d")
+	if !isInDays {
+		return time.ParseDuration(text)
+	}
+	if _, err := strconv.ParseUint(days, 10, 16); err != nil {
+		return 0, err
+	}
+	hours, err := time.ParseDuration(days + "h")
+	return hours * hoursOfDay, err
+}
+
+// limitOr returns the value of --limit. Without that flag, it returns a default, or more for --since.
+func (o *historyOptions) limitOr(byDefault int) int {
+	const inPeriod = 100
+	switch {
+	case o.Cmd.Flags().Changed("limit"):
+		return o.limit
+	case o.since != "":
+		return max(byDefault, inPeriod)
+	}
+	return byDefault
+}
+
+// listValues lists the commits that changed the values or the chart of one of App Platform's own apps.
+func (o *historyOptions) listValues(ctx context.Context, tree *repotree.Tree, clone *history.Repo, name string) error {
+	named, _ := itempath.Parse(o.path) // values.ParsePath below reports an invalid path.
+	if itempath.HasSelector(named) {   // such as env[name=A]
+		return fmt.Errorf("--path: use the list's key, %s; values --blame takes a path by identity", itempath.Key(named))
+	}
+	path, err := values.ParsePath(o.path)
+	if err != nil {
+		return fmt.Errorf("--path: %w", err)
+	}
+	request, err := o.request(ctx, tree, clone, name)
 	if err != nil {
 		return err
 	}
@@ -109,34 +169,10 @@ func (o *historyOptions) run(ctx context.Context, args []string) error {
 		return err
 	}
 	result := read.Report(path, o.Repo.Dir)
-	if o.Cmd.Flags().Changed("limit") {
-		result.Entries = result.Entries[:min(o.limit, len(result.Entries))]
-	}
-	return o.Finish(o.View().History(result), result, false, cli.Outcome{})
-}
-
-// listRecent lists the latest commits of all apps.
-func (o *historyOptions) listRecent(ctx context.Context, tree *repotree.Tree, clone *history.Repo) error {
-	if o.path != "" {
-		return errors.New("--path needs an app; name one")
-	}
-	repo, err := tree.Repo(ctx)
-	if err != nil {
-		return err
-	}
-	repo.Helm = o.OfflineHelm(ctx)
-	limit := 20
-	switch {
-	case o.Cmd.Flags().Changed("limit"):
-		limit = o.limit
-	case o.Format != cli.Table:
-		limit = 100
-	}
-	recent, err := clone.Recent(ctx, repo, limit)
-	if err != nil {
-		return err
-	}
-	return o.Finish(o.View().Recent(recent), recent, false, cli.Outcome{})
+	result.Behind = clone.Behind(ctx)
+	result.Entries = slices.DeleteFunc(result.Entries, func(e history.Entry) bool { return e.Arrived.Before(o.earliest) })
+	result.Entries = result.Entries[:min(o.limitOr(len(result.Entries)), len(result.Entries))]
+	return o.Finish(o.View().History(result, o.since), result, false, cli.Outcome{})
 }
 
 // request builds the history request for the named app. The name can also be that of a workload or a pod.

@@ -2,11 +2,11 @@ package apps
 
 import (
 	"context"
-	"fmt"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
@@ -15,41 +15,66 @@ const defaultReleases = 10
 
 // listReleases lists the commits that changed the objects of an app. People get each commit as soon as it is known.
 func (o *historyOptions) listReleases(ctx context.Context, args []string) error {
-	switch {
-	case len(args) == 0:
-		return finding.Errorf("name an app; list them with %s", finding.Command("kubectl apl get"))
-	case o.path != "":
-		return finding.Errorf("--path is for the apps of App Platform; %s names the last commit of a field", finding.Command("kubectl apl why"))
-	}
 	names, err := o.appsOfObjects(ctx, args)
 	if err != nil {
 		return err
 	}
-	found, err := o.findApps(ctx, names...)
+	past, err := o.openPast(ctx, names...)
 	if err != nil {
 		return err
 	}
-	defer found.Close()
-	app, err := found.One(names[0])
+	defer past.Close()
+	app, err := past.Apps.One(names[0])
 	if err != nil {
 		return err
 	}
-	request := releases.Request{Limit: o.limit, Log: found.request.History(), Detector: found.request.Detector, Warn: o.Warn}
-	if request.Log == nil {
-		return fmt.Errorf("%s has no commit that can be read; commit the files of %s first", found.repo.Root, app.Name())
-	}
-	request.Found = func(soFar *releases.History) error {
+	request := past.Request
+	request.Limit = o.limitOr(defaultReleases)
+	request.Since = o.earliest
+	request.Path = o.path
+	read, err := releases.Read(ctx, app, request, func(soFar *releases.History) error {
 		if !o.HumanReadable() {
 			return nil
 		}
 		return o.Print(o.View().LatestRelease(soFar), false)
-	}
-	read, err := releases.Read(ctx, app, request)
+	})
 	if err != nil {
+		return err
+	}
+	if err := o.findWayBack(ctx, read); err != nil {
 		return err
 	}
 	if !o.HumanReadable() {
 		return o.Finish(&report.Report{}, read, false, cli.Outcome{})
 	}
-	return o.Print(o.View().EndOfReleases(read, request.Limit), false)
+	return o.Print(o.View().EndOfReleases(read, request.Limit, o.since), false)
+}
+
+// findWayBack sets the command that takes back the last change. It tries the undo first, and offers git revert if that fails.
+func (o *historyOptions) findWayBack(ctx context.Context, h *releases.History) (err error) {
+	if h.Last == nil {
+		return nil
+	}
+	o.Streams.Busy(ctx, "trying the way back")
+	if h.Last.Apps[0].Obstacle == "" && o.canUndo(ctx, h.Last) {
+		h.Undo = history.UndoCommand(h.Last.Commit.ID, h.Last.Names()).With("--write")
+		return nil
+	}
+	h.GoBack = ""
+	h.Undo, h.UndoNote, err = o.revertOf(ctx, h.Last)
+	return err
+}
+
+// canUndo reports whether an edit takes a change back. That edit may still need a consent.
+func (o *historyOptions) canUndo(ctx context.Context, undo *releases.Undo) bool {
+	repo, err := o.withoutWarnings().openToRender(ctx, purpose{}, undo.Names()...)
+	if err != nil {
+		return false
+	}
+	defer repo.Close()
+	request := objects.UndoRequest{Undo: undo}
+	request.Helm = repo.Helm
+	request.Write.DryRun = true
+	undone, err := objects.Undo(ctx, repo, request)
+	return err == nil && !undone.NeedsRevert()
 }

@@ -2,7 +2,6 @@ package apps
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -11,9 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
-	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/applist"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
@@ -31,25 +28,22 @@ func NewCmdUndo(streams cli.Streams, env cli.Env, connection *cli.Connection) *c
 	o := &undoOptions{Command: cli.NewCommand(streams, env, connection)}
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "undo [APP...] [--commit ID] [--write | --push [--wait]]",
-		Short: "Take back the last change of overrides",
-		Long: `Shows what it does to take back the last change of an app's overrides, or of
-any app's, in all apps of that commit. Repeat a failed undo to finish it.`,
-		Example: `  # See what it would do
+		Short: "Take back what one commit changed",
+		Long: `Gives the fields or overrides that a commit has changed their earlier values,
+and keeps later changes. Repeat a failed undo to finish it.`,
+		Example: `  # See what it takes to undo the last change
   kubectl apl undo
 
-  # Take back the last change of one app, and commit that
-  kubectl apl undo wiki --write`,
-		ValidArgsFunction: cli.CompleteApps(cli.RepoApps(&o.Repo.Dir)).Apps,
+  # Take back one commit of history in one app, and push that
+  kubectl apl undo wiki --commit 4f2a9c1 --push`,
+		ValidArgsFunction: o.completeApp(cli.CompleteApps(cli.RepoApps(&o.Repo.Dir)).Apps),
 	})
 	f.StringVar(&o.commit, "commit", "", "take back the commit `ID`, as history lists it")
-	f.BoolVar(&o.apply, "write", false, "commit the edit to the custom files")
+	f.BoolVar(&o.apply, "write", false, "commit the edit")
 	o.addEditFlags(f, "like --write, and push the commit")
-	o.argo.target.AddArgoVersion(f)
+	o.addArgoEditFlags(f)
+	f.Mark(cli.Rare, "app", "file")
 	return o.Cmd
-}
-
-func insteadOfUndo() finding.Advice {
-	return "use " + finding.Command("git revert") + ", and see its effect with " + finding.Command("kubectl apl diff --base HEAD~")
 }
 
 // commitID matches the start of a commit's ID.
@@ -65,33 +59,31 @@ func (o *undoOptions) run(ctx context.Context, names []string) error {
 	}
 	cli.SilenceHelm()
 	o.Streams.Busy(ctx, "reading the history")
-	if err := o.RefuseInArgoRepo(ctx, "undo", insteadOfUndo()); err != nil {
-		return err
+	names = append(names, o.argo.apps...)
+	o.argo.apps = nil
+	if o.IsArgoRepo(ctx) {
+		return o.undoInArgoRepo(ctx, names)
 	}
 	tree, err := cli.OpenTree(o.Repo.Dir)
 	if err != nil {
 		return err
 	}
 	defer tree.Close()
-	undo, err := o.find(ctx, tree, names)
-	if err != nil {
-		return err
-	}
+	return o.undoInValuesRepo(ctx, tree, names)
+}
+
+// undoOverrides takes back a commit in the platform's own apps.
+func (o *undoOptions) undoOverrides(ctx context.Context, undo *history.Undo) error {
 	if err := o.confirm(ctx, undo); err != nil {
-		return fmt.Errorf("%w; nothing was written", err)
+		return err
 	}
 	repo, _, err := o.open(ctx, o.forEdit())
 	if err != nil {
 		return err
 	}
 	defer repo.Close()
-	var appEdits []appedit.AppEdit
-	for _, edit := range undo.Edits {
-		edit.Request.Helm = o.Helm
-		appEdits = append(appEdits, appedit.AppEdit{App: edit.App.String(), Request: edit.Request})
-	}
-	o.describe(undo)
-	edits, err := appedit.EditEach(ctx, repo, appEdits, o.editRequest())
+	o.describe(undo, undo.Apps())
+	edits, err := appedit.EditEach(ctx, repo, o.editsOf(undo), o.editRequest())
 	if err != nil {
 		return err
 	}
@@ -99,52 +91,32 @@ func (o *undoOptions) run(ctx context.Context, names []string) error {
 	return o.finishEdit(ctx, edits)
 }
 
-// find returns the edits that take back the selected commit.
-func (o *undoOptions) find(ctx context.Context, tree *repotree.Tree, names []string) (*history.Undo, error) {
-	clone, err := history.Open(ctx, tree.Dir)
-	if err != nil {
-		return nil, err
+func (o *undoOptions) editsOf(undo *history.Undo) (edits []appedit.AppEdit) {
+	for _, edit := range undo.Edits {
+		edit.Request.Helm = o.Helm
+		edits = append(edits, appedit.AppEdit{App: edit.App.String(), Request: edit.Request})
 	}
-	repo, err := tree.Repo(ctx)
-	if err != nil {
-		return nil, err
-	}
-	gitRepo, _ := o.OpenHistory(tree.Dir) // history.Open has already reported an unreadable repository.
-	request := history.UndoRequest{Commit: o.commit, Log: gitRepo.FileLog()}
-	// The mark is the text that identifies an undo, such as "Undo 1a2b3c4d5e". A failed undo can then be finished.
-	request.HasFailed = func(mark string) bool { return appedit.HasFailed(gitRepo, mark) }
-	helm := o.OfflineHelm(ctx)
-	for _, id := range repo.Apps() {
-		application, _ := applist.Application(repo, id) // The edit reports a broken file.
-		request.Apps = append(request.Apps, history.RequestFor(id, application, helm))
-	}
-	if len(names) > 0 {
-		names, err = o.appsFor(ctx, tree, names)
-		if err != nil {
-			return nil, err
-		}
-		if err := o.refuseAddOns(ctx, tree, names, insteadOfUndo()); err != nil {
-			return nil, err
-		}
-		request.Of, err = applist.Select(repo, names, "")
-		if err != nil {
-			return nil, err
-		}
-	}
-	undo, err := clone.Undo(ctx, request)
-	if errors.Is(err, history.ErrNoChange) {
-		subject := phrase.Join(" of ", "overrides", strings.Join(names, " and "))
-		noCommit := phrase.Join(" ", "no commit", o.commit)
-		return nil, finding.Errorf("%s in this clone changes %s; %s lists its commits", noCommit, subject, finding.Command("kubectl apl history"))
-	}
-	return undo, err
+	return edits
+}
+
+// hasFailed reports whether the last edit in the clone was the undo with a mark, such as "Undo 1a2b3c4d5e", and has failed.
+func (o *undoOptions) hasFailed(mark string) bool {
+	clone, _ := o.OpenRepo() // A write reports the error.
+	return appedit.HasFailed(clone, mark)
+}
+
+// errNoChange returns the error for a selection of apps and a commit that has no change of something, such as "overrides".
+func (o *undoOptions) errNoChange(what string, names []string) error {
+	subject := phrase.Join(" of ", what, strings.Join(names, " and "))
+	noCommit := phrase.Join(" ", "no commit", o.commit)
+	return finding.Errorf("%s in this clone changes %s; %s lists its commits", noCommit, subject, finding.Command("kubectl apl history"))
 }
 
 // describe prepares the texts of an undo and stores them in o. These are the lines of the report, the commit message,
 // and the command to retry with.
-func (o *undoOptions) describe(undo *history.Undo) {
+func (o *undoOptions) describe(undo *history.Undo, apps []string) {
 	commandFor := func(commit string) finding.Advice {
-		return history.UndoCommand(commit, undo.Apps()).With(o.writeFlags()...)
+		return history.UndoCommand(commit, apps).With(o.writeFlags()...)
 	}
 	undoMark := history.UndoMark(undo.Commit.ID) // such as "Undo 1a2b3c4d5e"
 	o.identity = undoMark                        // lets a later run recognize that it repeats this undo
@@ -158,7 +130,7 @@ func (o *undoOptions) describe(undo *history.Undo) {
 			Undo: commandFor(undo.DoneBy),
 		}
 		if !o.Push {
-			o.finished.Next = history.UndoCommand(undo.Commit.ID, undo.Apps()).With("--push")
+			o.finished.Next = history.UndoCommand(undo.Commit.ID, apps).With("--push")
 		}
 		return
 	}
@@ -190,6 +162,9 @@ func (o *undoOptions) writeFlags() (flags []string) {
 	if len(o.AcceptedLosses) > 0 {
 		flags = append(flags, "--"+decision.LossFlag+"="+strings.Join(o.AcceptedLosses, ","))
 	}
+	if o.argo.file != "" {
+		flags = append(flags, "--file="+o.argo.file)
+	}
 	if o.Cmd.Flags().Changed("root-app") {
 		flags = append(flags, "--root-app="+o.rootApp)
 	}
@@ -204,7 +179,10 @@ func (o *undoOptions) confirm(ctx context.Context, undo *history.Undo) error {
 	if !isUnnamedUndo || !mayAsk {
 		return nil
 	}
-	return o.Streams.Confirm(ctx, "The last change was an undo. Bring back the change of "+undo.BringsBack+"? [y/N]", "y", "yes")
+	if err := o.Streams.Confirm(ctx, "The last change was an undo. Bring back the change of "+undo.BringsBack+"? [y/N]", "y", "yes"); err != nil {
+		return fmt.Errorf("%w; nothing was written", err)
+	}
+	return nil
 }
 
 // warnOfOverwriting adds a warning to the edits if the undo also takes back later changes of the same keys.

@@ -13,8 +13,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// database is a server that cannot open the data of a newer major version.
-type database struct {
+// engine is a database server that cannot open the data of a newer major version.
+type engine struct {
 	name string
 	// images holds the last parts of the names of its images.
 	images []string
@@ -24,9 +24,9 @@ type database struct {
 	fields map[string]values.Path
 }
 
-func databases() []database {
+func engines() []engine {
 	version := values.PathOf("spec", "version")
-	return []database{
+	return []engine{
 		{name: "PostgreSQL", parts: 1, images: []string{"postgres", "postgresql", "postgresql-repmgr", "postgis"}, fields: map[string]values.Path{
 			"Cluster.postgresql.cnpg.io":                        values.PathOf("spec", "imageCatalogRef", "major"),
 			"postgresql.acid.zalan.do":                          values.PathOf("spec", "postgresql", "version"),
@@ -54,7 +54,7 @@ func olderDatabase(c change) []Risk {
 	if len(c.differences) == 0 || !c.mayKeepData() {
 		return nil
 	}
-	for _, db := range databases() {
+	for _, db := range engines() {
 		was, is := db.majorIn(c, c.before.Tree), db.majorIn(c, c.after.Tree)
 		if was == nil || is == nil {
 			continue
@@ -86,7 +86,7 @@ func (c change) mayKeepData() bool {
 }
 
 // majorIn returns the major version at which one side of a change runs the database, or nil.
-func (db database) majorIn(c change, tree object) []int {
+func (db engine) majorIn(c change, tree object) []int {
 	field, isOfOperator := db.fields[c.id.Kind+"."+c.id.Group]
 	if version, isSet := values.Lookup(tree, field); isOfOperator && isSet {
 		return db.major(fmt.Sprint(version))
@@ -106,7 +106,7 @@ func (db database) majorIn(c change, tree object) []int {
 var leadingNumbers = regexp.MustCompile(`^(?:v|pg)?(\d{1,3})(?:\.(\d+))?(?:$|[-._+])`)
 
 // major returns the numbers of a version that make its major version, or nil.
-func (db database) major(version string) (numbers []int) {
+func (db engine) major(version string) (numbers []int) {
 	match := leadingNumbers.FindStringSubmatch(version)
 	if match == nil {
 		return nil

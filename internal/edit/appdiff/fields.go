@@ -144,16 +144,19 @@ var (
 
 // isLeftOut reports whether a field says which object this is, or has a checksum in both apps.
 func isLeftOut(path treediff.Path, app, other field) bool {
-	keys := keysOf(path)
-	text, _ := app.plain.(string)
-	otherText, _ := other.plain.(string)
-	switch {
-	case len(keys) == 2 && keys[0] == "metadata":
+	if keys := keysOf(path); len(keys) == 2 && keys[0] == "metadata" {
 		return keys[1] == "name" || keys[1] == "namespace"
-	case slices.Contains(keys, "annotations") && checksumKey.MatchString(keys[len(keys)-1]):
-		return checksum.MatchString(text) && checksum.MatchString(otherText)
 	}
-	return false
+	return IsChecksum(path, app.plain, other.plain)
+}
+
+// IsChecksum reports whether a field is an annotation that has a checksum in both of two objects.
+func IsChecksum(path treediff.Path, value, other any) bool {
+	keys := keysOf(path)
+	text, _ := value.(string)
+	otherText, _ := other.(string)
+	isNamedSo := slices.Contains(keys, "annotations") && checksumKey.MatchString(keys[len(keys)-1])
+	return isNamedSo && checksum.MatchString(text) && checksum.MatchString(otherText)
 }
 
 // areSameScalars reports whether two values differ only in the names of the apps, or are one quantity in two spellings.

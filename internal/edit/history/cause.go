@@ -63,7 +63,7 @@ func (c *commit) cause() Cause {
 
 // describe returns what a commit says about an app. The hide function masks the secrets in a text.
 func (c *commit) describe(id app.ID, hide func(string) string) Commit {
-	out := Commit{ID: c.id, Date: c.date, Cause: c.cause()}
+	out := Commit{ID: c.id, Date: c.date, Arrived: c.arrived, Cause: c.cause()}
 	switch out.Cause {
 	case Unknown:
 		return out

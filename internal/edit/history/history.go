@@ -24,13 +24,16 @@ type Report struct {
 	// Path is the key that the entries are limited to.
 	Path    string  `json:"path,omitempty"`
 	Entries []Entry `json:"entries"`
+	Behind  *Behind `json:"behind,omitempty"`
 }
 
 // Commit says who made a commit, when and why. Whoever can push can forge all of that, as with any author in git.
 type Commit struct {
-	ID      string    `json:"commit"`
-	Author  string    `json:"author,omitempty"`
-	Date    time.Time `json:"date"`
+	ID     string    `json:"commit"`
+	Author string    `json:"author,omitempty"`
+	Date   time.Time `json:"date"`
+	// Arrived is when the commit came to the branch, by a rebase or a merge. It is zero where a command does not look for that.
+	Arrived time.Time `json:"arrived,omitzero"`
 	Subject string    `json:"subject,omitempty"`
 	// Body is the rest of a message that a person wrote.
 	Body      string `json:"body,omitempty"`
@@ -119,6 +122,7 @@ func (r *Repo) Read(ctx context.Context, request Request) (*History, error) {
 	defer player.blobs.Close()
 	// In a clone without a remote, this walks all commits too, so it runs beside the log.
 	walked := concurrent.Start(func() (func(commit string) bool, error) { return r.unpushed(ctx), nil })
+	dated := concurrent.Start(func() (arrivals, error) { return r.readArrivals(ctx) })
 	// Without --full-history, git leaves out the commits that a merge has discarded, and that merge too.
 	commits, err := r.log(ctx, player.paths(), "--parents", "--date-order", "-m", "--full-history")
 	if err != nil {
@@ -128,6 +132,12 @@ func (r *Repo) Read(ctx context.Context, request Request) (*History, error) {
 	if err != nil {
 		return nil, err
 	}
+	dates := <-dated
+	arrived, err := dates.Get()
+	if err != nil {
+		return nil, err
+	}
+	arrived.note(commits)
 	walk := <-walked
 	unpushed, _ := walk.Get() // It never fails.
 	return &History{id: request.App, nodes: nodes, unpushed: unpushed, masker: newMasker(nodes), lastAt: map[string]*node{}}, nil

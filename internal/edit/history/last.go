@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
@@ -35,6 +36,9 @@ func (r *Repo) LastCommits(ctx context.Context, request LastRequest) (map[app.ID
 	last, err := r.findLast(ctx, request.Owners)
 	if err != nil {
 		return nil, err
+	}
+	for _, c := range last {
+		c.arrived = time.Time{} // Only a walk of all commits would tell.
 	}
 	described := map[app.ID]*Commit{}
 	if !request.Messages {

@@ -8,7 +8,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -18,16 +17,19 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// Repo is a clone of a values repo. Reading it needs the git binary, and never the network.
+// Repo is a clone. Reading it needs the git binary, and never the network.
 type Repo struct {
 	git gitcmd.Git
 	// cut holds the commits whose parents a shallow clone lacks.
 	cut []string
+	// isPartial is true for a clone that was made with --filter.
+	isPartial bool
 }
 
 // Open opens the clone that has its root at dir.
 func Open(ctx context.Context, dir string) (*Repo, error) {
 	git := gitcmd.FindReader(dir).WithConfig("log.follow=false", "log.showSignature=false", "log.diffMerges=separate")
+	git = git.WithEnv("GIT_LITERAL_PATHSPECS=1")
 	if !git.Found() {
 		return nil, errors.New("reading the history needs git; install it, or add it to PATH")
 	}
@@ -46,13 +48,15 @@ func Open(ctx context.Context, dir string) (*Repo, error) {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
-	return &Repo{git: git, cut: strings.Fields(string(cut))}, nil
+	isPartial := git.Run(ctx, "config", "--get-regexp", `^remote\..*\.partialclonefilter$`) == nil
+	return &Repo{git: git, cut: strings.Fields(string(cut)), isPartial: isPartial}, nil
 }
 
 // commit is a commit as git log prints it.
 type commit struct {
 	id, author, message string
-	date                time.Time
+	// arrived is the time of the committer, until arrivals.note replaces it.
+	date, arrived time.Time
 	// parentIDs are the nearest ancestors that the log lists too, if it was made with --parents.
 	parentIDs []string
 	files     []fileChange
@@ -67,12 +71,17 @@ type fileChange struct {
 }
 
 // The format of a commit in the log, and its number of fields.
-const logFormat, logFields = "%H%x00%P%x00%an%x00%at%x00%B", 5
+const logFormat, logFields = "%H%x00%P%x00%an%x00%at%x00%ct%x00%B", 6
 
 // log returns the commits of HEAD that change the paths, newest first. A branch without commits has none.
 func (r *Repo) log(ctx context.Context, paths []string, options ...string) ([]*commit, error) {
+	return r.logOf(ctx, "HEAD", paths, options...)
+}
+
+// logOf is like log for other revisions.
+func (r *Repo) logOf(ctx context.Context, revisions string, paths []string, options ...string) ([]*commit, error) {
 	args := []string{"log", "-z", "--raw", "--root", "--no-abbrev", "--no-renames", "--no-color", "--ignore-missing", "--format=" + logFormat}
-	records, err := r.git.Records(ctx, nil, slices.Concat(args, options, []string{"HEAD", "--"}, paths)...)
+	records, err := r.git.Records(ctx, nil, slices.Concat(args, options, []string{revisions, "--"}, paths)...)
 	if err != nil {
 		return nil, err
 	}
@@ -91,10 +100,9 @@ func (r *Repo) log(ctx context.Context, paths []string, options ...string) ([]*c
 		case current != nil && current.id == words[0]: // With -m, a merge is printed once for each parent.
 			records = records[logFields:]
 		default:
-			seconds, _ := strconv.ParseInt(records[3], 10, 64) // git shows an invalid date as 1970 too.
 			current = &commit{
-				id: words[0], parentIDs: strings.Fields(records[1]), author: records[2], date: time.Unix(seconds, 0).UTC(),
-				message: records[4], isCut: slices.Contains(r.cut, words[0]),
+				id: words[0], parentIDs: strings.Fields(records[1]), author: records[2], date: timeOf(records[3]), arrived: timeOf(records[4]),
+				message: records[5], isCut: slices.Contains(r.cut, words[0]),
 			}
 			commits = append(commits, current)
 			records = records[logFields:]

@@ -6,7 +6,9 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
@@ -15,29 +17,40 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// Recent lists the latest commits that change any app, newest first. Secrets are masked.
-type Recent struct {
-	APIVersion string        `json:"apiVersion"`
-	Kind       string        `json:"kind"`
-	Entries    []RecentEntry `json:"entries"`
-}
-
 // RecentEntry is a commit with the apps whose files it changes.
 type RecentEntry struct {
 	Commit
 	Apps []string `json:"apps"`
+	// Values holds what the commit does to the values of each app. It is nil for a commit of more than a few apps, since each app's
+	// history has to be replayed to find its secrets.
+	Values []AppValues `json:"values,omitempty"`
 	// Undo is the command that takes back a change of overrides. It is empty for any other commit.
 	Undo finding.Advice `json:"undo,omitempty"`
 }
 
-// Recent returns the latest commits that change the files of an app, without merges. It reads at most maxCommits commits.
-func (r *Repo) Recent(ctx context.Context, workTree inventory.Repo, maxCommits int) (*Recent, error) {
+// AppValues is what one commit does to the chart and the values of one app.
+type AppValues struct {
+	App     string   `json:"app"`
+	Chart   []Change `json:"chart,omitempty"`
+	Changes []Change `json:"changes"`
+}
+
+// Recent returns at most maxCommits commits that change the files of an app, without merges, and none that has arrived before a
+// time. The last to arrive comes first.
+func (r *Repo) Recent(ctx context.Context, workTree inventory.Repo, since time.Time, maxCommits int) (entries []RecentEntry, _ error) {
 	dirs := []string{layout.ValuesDir, layout.ApplicationsDir}
-	commits, err := r.log(ctx, dirs, "--no-merges", "--max-count="+strconv.Itoa(maxCommits))
+	commits, err := r.log(ctx, dirs, "--no-merges", "--topo-order", "--max-count="+strconv.Itoa(maxCommits))
 	if err != nil {
 		return nil, err
 	}
-	recent := &Recent{APIVersion: finding.APIVersion, Kind: "RepoHistory", Entries: []RecentEntry{}}
+	arrived, err := r.readArrivals(ctx)
+	if err != nil {
+		return nil, err
+	}
+	arrived.note(commits)
+	commits = slices.DeleteFunc(commits, func(c *commit) bool { return c.arrived.Before(since) })
+	slices.SortStableFunc(commits, func(a, b *commit) int { return b.arrived.Compare(a.arrived) })
+	replayed := map[app.ID]*History{}
 	known := workTree.Apps()
 	for _, c := range commits {
 		owners := c.owners(known)
@@ -57,9 +70,34 @@ func (r *Repo) Recent(ctx context.Context, workTree inventory.Repo, maxCommits i
 		if apps := c.overridden(known); apps != nil {
 			entry.Undo = UndoCommand(c.id, phrase.Strings(apps))
 		}
-		recent.Entries = append(recent.Entries, entry)
+		entry.Values, err = r.valuesOf(ctx, c, changedApps, workTree.Helm, replayed)
+		if err != nil {
+			return nil, err
+		}
+		entries = append(entries, entry)
 	}
-	return recent, ctx.Err()
+	return entries, ctx.Err()
+}
+
+// valuesOf returns RecentEntry.Values. It adds the histories that it reads to replayed.
+func (r *Repo) valuesOf(ctx context.Context, c *commit, apps []app.ID, major helmversion.Major, replayed map[app.ID]*History) (all []AppValues, err error) {
+	if len(apps) > maxNamed {
+		return nil, nil
+	}
+	for _, id := range apps {
+		if replayed[id] == nil {
+			replayed[id], err = r.Read(ctx, Request{App: id, Helm: major})
+			if err != nil {
+				return nil, err
+			}
+		}
+		h := replayed[id]
+		if i := slices.IndexFunc(h.nodes, func(n *node) bool { return n.id == c.id && n.event != Added }); i >= 0 {
+			entry := h.entry(h.nodes[i], h.nodes[i].changes)
+			all = append(all, AppValues{App: id.String(), Chart: entry.Chart, Changes: entry.Changes})
+		}
+	}
+	return all, nil
 }
 
 // UndoCommand returns the command line that previews the undo of a commit. The command names the apps, unless there are more

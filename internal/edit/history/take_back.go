@@ -82,11 +82,7 @@ func (c *commit) undone() string {
 // Undo finds the newest commit in which a person has changed the overrides of an app. It never passes over one that it
 // cannot take back, and takes back an unfinished undo only if the request names that.
 func (r *Repo) Undo(ctx context.Context, request UndoRequest) (*Undo, error) {
-	finder := undoFinder{repo: r, UndoRequest: request, requests: map[app.ID]Request{}}
-	for _, one := range request.Apps {
-		finder.requests[one.App] = one
-	}
-	finder.known = slices.SortedFunc(maps.Keys(finder.requests), app.Compare)
+	finder := r.newUndoFinder(request)
 	edits, err := finder.edits(ctx, "--date-order")
 	if err != nil {
 		return nil, err
@@ -95,6 +91,27 @@ func (r *Repo) Undo(ctx context.Context, request UndoRequest) (*Undo, error) {
 		return finder.named(ctx, edits)
 	}
 	return finder.newest(ctx, edits)
+}
+
+// EditOf returns the ID of the commit with which Undo starts: the one that the request names, or else the newest change of
+// overrides. It returns "" if there is none. If that commit is an undo, undone is the start of the ID that it names.
+func (r *Repo) EditOf(ctx context.Context, request UndoRequest) (id, undone string, _ error) {
+	edits, err := r.newUndoFinder(request).edits(ctx, "--date-order")
+	for _, c := range edits {
+		if strings.HasPrefix(c.id, request.Commit) {
+			return c.id, c.undone(), nil
+		}
+	}
+	return "", "", err
+}
+
+func (r *Repo) newUndoFinder(request UndoRequest) undoFinder {
+	finder := undoFinder{repo: r, UndoRequest: request, requests: map[app.ID]Request{}}
+	for _, one := range request.Apps {
+		finder.requests[one.App] = one
+	}
+	finder.known = slices.SortedFunc(maps.Keys(finder.requests), app.Compare)
+	return finder
 }
 
 type undoFinder struct {

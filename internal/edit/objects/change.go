@@ -22,6 +22,8 @@ type changeRequest struct {
 	missed []appedit.MissedField
 	// keepGoing changes the other objects if some cannot be changed.
 	keepGoing bool
+	// others holds edits of keys in further apps, which go into the same check and commit.
+	others []appedit.AppEdit
 }
 
 // changeObjects finds the edits that give objects their wanted fields, and checks and previews the edits.
@@ -59,9 +61,9 @@ func editFound(ctx context.Context, repo appedit.Repo, apps []*appChange, reques
 		return appedit.EditEach(ctx, repo, nil, request.EditRequest)
 	}
 	if len(changing) == 0 { // An edit without a change still pushes an earlier commit, and waits for it.
-		return appedit.EditEach(ctx, repo, plan(apps, request.Request), request.EditRequest)
+		return appedit.EditEach(ctx, repo, append(plan(apps, request.Request), request.others...), request.EditRequest)
 	}
-	edits, err := appedit.EditEach(ctx, repo, plan(changing, request.Request), request.EditRequest)
+	edits, err := appedit.EditEach(ctx, repo, append(plan(changing, request.Request), request.others...), request.EditRequest)
 	if err != nil || edits.Refused() {
 		return edits, err
 	}
@@ -134,13 +136,23 @@ func (a *appChange) proveObject(w wantedObject, documents []manifest.Text) error
 		want, documents = *w.built, a.built
 	}
 	if lacking := want.Lacks(documents); lacking != nil {
-		return finding.Errorf("%s would not get %s, and nothing was written; %s", w.Name(), a.shownPath(lacking[0]), a.stepAfterFailedProof(w, lacking[0]))
+		err := finding.Errorf("%s would not get %s, and nothing was written; %s", w.Name(), a.shownPath(lacking[0]), a.stepAfterFailedProof(w, lacking[0]))
+		return unprovenError{error: err, missed: w.missed(lacking[0], "no edit of the app's files gives it this value")}
 	}
 	if list := want.OtherList(documents); list != nil {
-		return fmt.Errorf("%s would get other items or another order in %s; %s", w.Name(), a.shownPath(list), a.stepAfterOtherList(w))
+		err := fmt.Errorf("%s would get other items or another order in %s; %s", w.Name(), a.shownPath(list), a.stepAfterOtherList(w))
+		return unprovenError{error: err, missed: w.missed(list, "no edit of the app's files gives it these items in this order")}
 	}
 	return nil
 }
+
+// unprovenError means that the edits of a search do not give an object a wanted field.
+type unprovenError struct {
+	error
+	missed appedit.MissedField
+}
+
+func (e unprovenError) Unwrap() error { return e.error }
 
 // stepAfterOtherList says what to do if the edited files do not give an object a list as it is wanted.
 func (a *appChange) stepAfterOtherList(w wantedObject) string {

@@ -97,8 +97,8 @@ func (t Target) patchedBy(ctx context.Context, patch objectpatch.Patch) (wantedO
 	if !isSameObject(t.Object.Tree, after) {
 		return wantedObject{}, errors.New("apiVersion, kind, name and namespace say which object this is; leave them out of the patch")
 	}
-	wanted := wantedObject{Target: t, want: t.wantAs(after), isMerged: patch.LeavesOrderOpen()}
-	wanted.want.IsExact = true
+	wanted := t.wantedExactly(after)
+	wanted.isMerged = patch.LeavesOrderOpen()
 	if changed := len(wanted.want.Fields()); changed > keysearch.MaxFields {
 		return wantedObject{}, fmt.Errorf("the patch changes %d fields; change at most %d at once", changed, keysearch.MaxFields)
 	}
@@ -106,9 +106,6 @@ func (t Target) patchedBy(ctx context.Context, patch objectpatch.Patch) (wantedO
 		if err := t.checkMasks(ctx, patch); err != nil {
 			return wantedObject{}, err
 		}
-	}
-	if !values.Equal(kubefields.NestedMap(after, "spec")["replicas"], kubefields.NestedMap(t.Object.Tree, "spec")["replicas"]) {
-		wanted.refusal = t.whyNotScaled(after)
 	}
 	return wanted, nil
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -50,6 +51,16 @@ func ofSecret() finding.Advice {
 // wantAs returns the search's input for the object as it should be.
 func (t Target) wantAs(after map[string]any) keysearch.Want {
 	return keysearch.Want{ID: t.Object.ID, Before: t.Object.Tree, After: after, Template: t.template}
+}
+
+// wantedExactly returns the object as it should be in every field.
+func (t Target) wantedExactly(after map[string]any) wantedObject {
+	wanted := wantedObject{Target: t, want: t.wantAs(after)}
+	wanted.want.IsExact = true
+	if !values.Equal(kubefields.NestedMap(after, "spec")["replicas"], kubefields.NestedMap(t.Object.Tree, "spec")["replicas"]) {
+		wanted.refusal = t.whyNotScaled(after)
+	}
+	return wanted
 }
 
 // isSecret reports whether the object is a Secret, which no command shows or changes.

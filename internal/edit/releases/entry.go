@@ -4,30 +4,40 @@ import (
 	"cmp"
 	"context"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appdiff"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
-	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 )
 
 // Entry is a commit that changed the objects of the app, or that may have.
 type Entry struct {
 	history.Commit
+	Effect
+}
+
+// Effect is what one commit does to the objects of one app.
+type Effect struct {
 	// IsFirst is true if the commit adds the app.
 	IsFirst bool `json:"first,omitempty"`
 	// IsMoved is true if the commit sends objects to another cluster or namespace, through the destination of the app.
 	IsMoved bool     `json:"moved,omitempty"`
 	Objects []Object `json:"objects,omitempty"`
 	Images  []Image  `json:"images,omitempty"`
+	// Fields holds the changed fields other than those images.
+	Fields []Field `json:"fields,omitempty"`
 	// Problem says why the objects were not compared, or is "".
 	Problem string `json:"problem,omitempty"`
 }
@@ -47,47 +57,98 @@ type Image struct {
 	After     string `json:"after,omitempty"`
 }
 
-// describe returns the entry of a commit that leads from one version to another, and reports whether the history lists it. The
-// earlier version is nil if there is none.
-func describe(ctx context.Context, detector *secret.Detector, commit filelog.Commit, earlier, later *version) (Entry, bool) {
-	isMoved := later.movesObjectsOf(ctx, earlier)
-	if earlier != nil && earlier.rendered == later.rendered && !isMoved {
-		return Entry{}, false
-	}
-	before, errBefore := earlier.objects(ctx)
-	after, errAfter := later.objects(ctx)
-	differences, errDocument := manifest.Compare(before, after)
-	if cmp.Or(errBefore, errAfter, errDocument) == nil && len(differences) == 0 && !isMoved {
-		return Entry{}, false
-	}
-	s := secretsOf(ctx, detector, earlier, later)
-	entry := newEntry(commit, detector, s)
-	entry.IsFirst = !earlier.exists() && !commit.IsCut
-	entry.IsMoved = isMoved
-	switch {
-	case errAfter != nil:
-		entry.Problem = "the app does not render here: " + later.problem(ctx)
-	case errBefore != nil:
-		entry.Problem = "the app does not render before this commit: " + earlier.problem(ctx)
-	case errDocument != nil:
-		entry.Problem = s.hideInSentence(errDocument.Error())
-	default:
-		entry.Objects = changedObjects(differences, s)
-		entry.Images = changedImages(before, after, s)
-	}
-	return entry, true
+// Field is a changed field of an object, which is named as KIND/NAME. Before or After is nil where the object lacks the field.
+type Field struct {
+	Object string `json:"object"`
+	Path   string `json:"path"`
+	Before any    `json:"before,omitempty"`
+	After  any    `json:"after,omitempty"`
+	// Lines takes the place of both for a text. It has the removed lines after a minus, and the added ones after a plus.
+	Lines []string `json:"lines,omitempty"`
 }
 
-func newEntry(commit filelog.Commit, detector *secret.Detector, s secrets) Entry {
-	subject, _, _ := strings.Cut(commit.Message, "\n")
-	entry := Entry{ID: commit.ID, Author: commit.Author, Date: commit.Date, Subject: s.hideInSentence(subject), Cause: history.Edit}
-	if move.HasSecret(detector, entry.Subject) {
-		entry.Subject = urlmask.Mask
+// describe returns the entry of a commit that changes the app.
+func (t transition) describe(ctx context.Context, detector *secret.Detector) Entry {
+	s := secretsOf(ctx, detector, t.earlier, t.later)
+	return Entry{Commit: describeCommit(t.step, detector, s), Effect: t.effect(ctx, s)}
+}
+
+func (t transition) effect(ctx context.Context, s secrets) Effect {
+	effect := Effect{IsFirst: !t.earlier.exists() && !t.step.IsCut, IsMoved: t.later.movesObjectsOf(ctx, t.earlier)}
+	before, errBefore := t.earlier.objects(ctx)
+	after, errAfter := t.later.objects(ctx)
+	differences, errDocument := manifest.Compare(before, after)
+	switch {
+	case errAfter != nil:
+		effect.Problem = "the app does not render here: " + t.later.problem(ctx)
+	case errBefore != nil:
+		effect.Problem = "the app does not render before this commit: " + t.earlier.problem(ctx)
+	case errDocument != nil:
+		effect.Problem = s.hideInSentence(errDocument.Error())
+	default:
+		effect.Objects = changedObjects(differences, s)
+		effect.Images = changedImages(before, after, s)
+		effect.Fields, effect.Problem = t.changedFields(ctx, differences, effect.Images)
 	}
-	if commit.IsCut {
-		entry.Cause = history.Unknown
+	return effect
+}
+
+func describeCommit(step history.Step, detector *secret.Detector, s secrets) history.Commit {
+	subject, _, _ := strings.Cut(step.Message, "\n")
+	commit := history.Commit{ID: step.ID, Author: step.Author, Date: step.Date, Arrived: step.Arrived, Subject: s.hideInSentence(subject), Cause: history.Edit}
+	if move.HasSecret(detector, commit.Subject) {
+		commit.Subject = urlmask.Mask
 	}
-	return entry
+	if step.IsCut {
+		commit.Cause = history.Unknown
+	}
+	return commit
+}
+
+// changedFields returns Effect.Fields with the masks of kubectl apl render, or says why it cannot.
+func (t transition) changedFields(ctx context.Context, differences []manifest.Difference, images []Image) (fields []Field, problem string) {
+	var ids []manifest.ID
+	for _, d := range differences {
+		ids = append(ids, d.Object)
+	}
+	if !t.earlier.exists() || !t.later.exists() || areImages(differences, images) {
+		return nil, ""
+	}
+	exported, err := preview.ExportTrees(ctx, group.Once(ids), t.earlier.named(), t.later.named())
+	if err != nil {
+		return nil, err.Error()
+	}
+	found, err := appdiff.OfVersions(exported[0].Documents, exported[1].Documents)
+	if err != nil {
+		return nil, "a document is no Kubernetes object"
+	}
+	for _, d := range found {
+		isListed := func(image Image) bool {
+			return image.Object == d.Object && d.App == any(image.Before) && d.Other == any(image.After)
+		}
+		if !treediff.IsScalar(d.App) || !treediff.IsScalar(d.Other) || !slices.ContainsFunc(images, isListed) {
+			fields = append(fields, Field{Object: d.Object, Path: d.Path, Before: d.App, After: d.Other, Lines: d.Lines})
+		}
+	}
+	return fields, cmp.Or(exported[0].Problem, exported[1].Problem)
+}
+
+// areImages reports whether some differences are only the changes of some images.
+func areImages(differences []manifest.Difference, images []Image) bool {
+	isOtherField := func(d manifest.Difference) bool { return len(d.Path) == 0 || !syncrisk.IsImageField(d.Path) }
+	return len(differences) == len(images) && !slices.ContainsFunc(differences, isOtherField)
+}
+
+// only returns the changes of the fields whose paths have a part, such as replicas, spec.replicas or the name of a variable.
+func (e Effect) only(part string) Effect {
+	hasPart := regexp.MustCompile(`(^|[.\[="])` + regexp.QuoteMeta(part) + `($|[.\[\]"])`).MatchString
+	kept := Effect{Problem: e.Problem, Fields: group.Where(e.Fields, func(f Field) bool { return hasPart(f.Path) })}
+	kept.Images = group.Where(e.Images, func(image Image) bool { return hasPart("containers[name=" + image.Container + "].image") })
+	return kept
+}
+
+func (e Effect) isEmpty() bool {
+	return len(e.Objects)+len(e.Images)+len(e.Fields) == 0 && e.Problem == "" && !e.IsMoved
 }
 
 // changedObjects names each object of some differences once. A generated ConfigMap that gets another hash counts as changed.

@@ -1,12 +1,14 @@
-// Package releases reads what an app rendered in earlier commits. It has the work of history for an app that App Platform does
-// not compute, and the images of set image --from APP@REV.
+// Package releases reads what an app rendered in earlier commits. It has the work of history and undo for an app that App Platform
+// does not compute, and the images of set image --from APP@REV.
 package releases
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
@@ -22,65 +24,122 @@ const lookedAtPerEntry = 50
 
 // History lists the commits that changed the objects of an app, newest first. Secrets are masked.
 type History struct {
-	APIVersion string  `json:"apiVersion"`
-	Kind       string  `json:"kind"`
-	App        string  `json:"app"`
-	Entries    []Entry `json:"entries"`
+	APIVersion string `json:"apiVersion"`
+	Kind       string `json:"kind"`
+	App        string `json:"app"`
+	// Path is the part of a field's path that the entries are limited to.
+	Path    string  `json:"path,omitempty"`
+	Entries []Entry `json:"entries"`
 	// More is true if the limit has kept older commits from being looked at.
-	More bool `json:"more,omitempty"`
-	// GoBack restores the newest images that differ from those of HEAD. It is empty if the entries do not reach that far, or if set
-	// image would refuse those images.
+	More   bool            `json:"more,omitempty"`
+	Behind *history.Behind `json:"behind,omitempty"`
+	// Undo takes back the first entry. UndoNote says what else that does, or why there is no such command. The caller sets both
+	// from Last.
+	Undo     finding.Advice `json:"undo,omitempty"`
+	UndoNote string         `json:"undoNote,omitempty"`
+	// GoBack does the same with set image, if the first entry changes only images.
 	GoBack finding.Advice `json:"goBack,omitempty"`
+	// Last is the change of the first entry. It is nil if there is none to take back.
+	Last *Undo `json:"-"`
 }
 
-// Request holds the options of Read.
+// Request holds the options of a search in the history.
 type Request struct {
-	// Limit is the largest number of entries.
+	// Limit is the largest number of entries, and Since the earliest time of their arrival.
 	Limit int
-	// Log is the history of the clone.
-	Log      *filelog.Log
+	Since time.Time
+	// Path limits the entries to the fields that have it as a part of their paths, unless it is "".
+	Path string
+	// Apps holds the apps of the work tree.
+	Apps     *preview.Apps
+	Clone    *history.Repo
 	Detector *secret.Detector
-	// Found is called after each entry that is added to the history.
-	Found func(*History) error
-	Warn  func(format string, args ...any)
+	Warn     func(format string, args ...any)
 }
 
-// Read goes back from HEAD along first parents, so a merged branch is one commit, as it is to Argo CD. It looks only at the commits
-// that touch what the app reads, and renders only those that change its inputs.
-func Read(ctx context.Context, app preview.NamedApp, request Request) (*History, error) {
-	later, err := atHead(ctx, app, request)
+// Read lists the commits that changed an app, and calls found after each entry that it adds.
+func Read(ctx context.Context, app preview.NamedApp, request Request, found func(*History) error) (*History, error) {
+	head, err := atHead(ctx, app, request)
 	if err != nil {
 		return nil, err
 	}
-	back := newWayBack(ctx, later)
-	h := &History{APIVersion: finding.APIVersion, Kind: "ObjectHistory", App: app.Name(), Entries: []Entry{}}
-	for lookedAt := 0; later != nil; lookedAt++ {
-		commit, err := request.Log.LastChangeBelow(ctx, later.commit, later.paths()...)
+	h := &History{APIVersion: finding.APIVersion, Kind: "ObjectHistory", App: app.Name(), Path: request.Path, Entries: []Entry{}}
+	h.Behind = request.Clone.Behind(ctx)
+	w := newWalker(request.Clone, head)
+	defer w.close()
+	var newest []transition
+	for lookedAt := 0; ctx.Err() == nil; lookedAt++ {
+		next, hasNext, err := w.peek(ctx)
 		if err != nil {
-			return nil, fmt.Errorf("read the commits of %s: %w", h.App, err)
+			return nil, err
 		}
-		if commit.ID == "" {
+		if !hasNext || next.Arrived.Before(request.Since) {
 			break
 		}
 		if len(h.Entries) == request.Limit || lookedAt/lookedAtPerEntry >= request.Limit {
 			h.More = true
 			break
 		}
-		earlier, err := later.before(ctx, request.Log, commit)
+		t, err := w.advance(ctx)
 		if err != nil {
 			return nil, err
 		}
-		if entry, changesApp := describe(ctx, request.Detector, commit, earlier, later); changesApp && ctx.Err() == nil {
-			h.Entries = append(h.Entries, entry)
-			back.look(ctx, earlier, len(h.Entries))
-			if err := request.Found(h); err != nil {
-				return nil, err
-			}
+		if !t.changesApp(ctx) {
+			continue
 		}
-		later = earlier
+		if len(newest) <= lookBack {
+			newest = append(newest, t)
+		}
+		if err := h.add(ctx, t, request, found); err != nil {
+			return nil, err
+		}
 	}
-	h.GoBack = back.command(h)
-	return h, ctx.Err()
+	if len(h.Entries) > 0 && request.Path == "" {
+		err = h.findLast(ctx, request, w, head, newest)
+	}
+	return h, cmp.Or(err, ctx.Err())
+}
+
+// add adds the entry of a commit that changes the app, unless the request leaves it out.
+func (h *History) add(ctx context.Context, t transition, request Request, found func(*History) error) error {
+	entry := t.describe(ctx, request.Detector)
+	if request.Path != "" {
+		entry.Effect = entry.only(request.Path)
+	}
+	isLeftOut := entry.Arrived.Before(request.Since) || (request.Path != "" && entry.isEmpty())
+	if isLeftOut || ctx.Err() != nil {
+		return ctx.Err()
+	}
+	h.Entries = append(h.Entries, entry)
+	return found(h)
+}
+
+// findLast sets Last and GoBack, or says in UndoNote why the first entry is not to be taken back. The walker has found the newest
+// changes, and can go on.
+func (h *History) findLast(ctx context.Context, request Request, w *walker, head *version, newest []transition) error {
+	last := newest[0]
+	if !last.earlier.exists() && w.later == nil { // The history starts there.
+		return nil
+	}
+	if _, err := last.earlier.objects(ctx); err != nil && !graph.IsSkipped(err) {
+		h.UndoNote = "The app did not render before the last change, so Argo CD has never deployed that state."
+		return nil
+	}
+	if h.Behind != nil && request.Clone.Behind(ctx, head.paths()...) != nil {
+		h.UndoNote = h.Behind.Upstream + " has newer commits of the app's files, so the last change may be among them."
+		return nil
+	}
+	goesBack, err := last.goesBack(ctx, w, newest[1:])
+	if err != nil {
+		return err
+	}
+	if goesBack {
+		h.UndoNote = "The last change went back to earlier values. Taking it back would bring again what it has withdrawn."
+		return nil
+	}
+	h.Last = newUndo(ctx, request, last.step, []transition{last})
+	h.GoBack = last.imagesBefore(ctx, h)
+	return nil
 }
 
 // atHead returns the version of an app of the work tree that HEAD has. It returns an error if the commits of HEAD do not show
@@ -93,7 +152,11 @@ func atHead(ctx context.Context, app preview.NamedApp, request Request) (*versio
 	default:
 		return nil, finding.Errorf("%s; run %s first", other, finding.Command("git switch", other.Name))
 	}
-	head := newVersion(app, request.Log.Head)
+	commit, err := request.Clone.Head(ctx)
+	if err != nil {
+		return nil, err
+	}
+	head := newVersion(app, commit)
 	read := changeset.Paths{}
 	read.Add(head.paths()...)
 	if files := group.Where(app.After.Side.Graph.Changes.Paths, read.Covers); len(files) > 0 {

@@ -60,3 +60,12 @@ func (s secrets) hideInSentence(text string) string {
 func withoutCRDs(texts []manifest.Text) []manifest.Text {
 	return group.Where(texts, func(text manifest.Text) bool { return !syncrisk.OnlyCRDs(text.Content) })
 }
+
+// secretsOfAll returns the secrets of some apps before and after a commit.
+func secretsOfAll(ctx context.Context, detector *secret.Detector, changed []transition) secrets {
+	var versions []*version
+	for _, t := range changed {
+		versions = append(versions, t.earlier, t.later)
+	}
+	return secretsOf(ctx, detector, versions...)
+}

@@ -7,8 +7,8 @@ import (
 	"path"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
-	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
@@ -52,40 +52,53 @@ func outermost(paths []string) []string {
 	return group.Where(slices.Sorted(maps.Keys(all)), func(name string) bool { return name == "." || !all.Covers(path.Dir(name)) })
 }
 
-// before returns the version before a commit that has made this one, or nil if the history ends there. Finding all apps of a commit
-// costs as much as the repository has, so that is the last resort, as when the app's files have moved.
-func (v *version) before(ctx context.Context, log *filelog.Log, commit filelog.Commit) (*version, error) {
-	if len(commit.Parents) == 0 {
+// before returns the version before a commit that has made this one, or nil if the history ends there.
+func (v *version) before(ctx context.Context, step history.Step) (*version, error) {
+	if step.Parent == "" {
 		return nil, nil
 	}
-	parent := commit.Parents[0]
-	differs := func(name string) bool { return !log.SameAt(commit.ID, parent, name) }
+	return v.at(ctx, step.Parent, func(paths []string) bool { return touches(step, paths) })
+}
+
+// touches reports whether a commit changes a file at or below one of some paths.
+func touches(step history.Step, paths []string) bool {
+	covered := changeset.Paths{}
+	covered.Add(paths...)
+	return slices.ContainsFunc(step.Files, func(file history.ChangedFile) bool { return covered.Covers(file.Path) })
+}
+
+// mayDiffer is the argument of version.at for a commit whose files have not been compared.
+func mayDiffer(paths []string) bool { return len(paths) > 0 }
+
+// at returns the app in another commit. differ reports whether that commit can have other files below some paths. Finding all apps
+// of a commit costs as much as the repository has, so that is the last resort, as when the app's files have moved.
+func (v *version) at(ctx context.Context, commit string, differ func(paths []string) bool) (*version, error) {
 	var pair *graph.Pair
 	var err error
 	switch {
-	case !v.exists(), slices.ContainsFunc(v.clusterPaths, differs):
-	case slices.ContainsFunc(outermost(v.pair.ManifestPaths()), differs):
-		pair, err = v.pair.DeclaredAt(ctx, parent)
+	case !v.exists(), differ(v.clusterPaths):
+	case differ(v.pair.ManifestPaths()):
+		pair, err = v.pair.DeclaredAt(ctx, commit)
 	default:
-		pair, err = v.pair.WithFilesAt(ctx, parent)
+		pair, err = v.pair.WithFilesAt(ctx, commit)
 	}
 	if err != nil {
 		return nil, err
 	}
 	if pair != nil && isLoaded(pair.After) {
-		earlier := &version{app: v.app, commit: parent, pair: pair, rendered: pair.After, clusterPaths: v.clusterPaths}
+		earlier := &version{app: v.app, commit: commit, pair: pair, rendered: pair.After, clusterPaths: v.clusterPaths}
 		return earlier.reusing(v), nil
 	}
-	app, exists, err := v.app.At(ctx, parent)
+	app, exists, err := v.app.At(ctx, commit)
 	switch {
 	case err != nil:
 		return nil, err
 	case exists:
-		return newVersion(app, parent).reusing(v), nil
+		return newVersion(app, commit).reusing(v), nil
 	case v.missing == maxMissing:
 		return nil, nil
 	}
-	return &version{app: v.app, commit: parent, pair: v.pair, clusterPaths: v.clusterPaths, missing: v.missing + 1}, nil
+	return &version{app: v.app, commit: commit, pair: v.pair, clusterPaths: v.clusterPaths, missing: v.missing + 1}, nil
 }
 
 // isLoaded reports whether the files of all sources of an Application were found. Those of an assumed app are all that shows
@@ -145,11 +158,16 @@ func (v *version) movesObjectsOf(ctx context.Context, earlier *version) bool {
 	return slices.ContainsFunc(objects, func(o manifest.Object) bool { return o.ID.Namespace == "" })
 }
 
-// problem returns why the app does not render, without its secrets.
-func (v *version) problem(ctx context.Context) string {
+// named returns the version as the preview exports it.
+func (v *version) named() preview.NamedApp {
 	app := v.app
 	app.Pair = &graph.Pair{After: v.rendered, Owner: v.pair.Owner}
-	apps, err := preview.Export(ctx, output.Images, app)
+	return app
+}
+
+// problem returns why the app does not render, without its secrets.
+func (v *version) problem(ctx context.Context) string {
+	apps, err := preview.Export(ctx, output.Images, v.named())
 	if err != nil {
 		return err.Error()
 	}

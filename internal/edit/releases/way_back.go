@@ -3,57 +3,106 @@ package releases
 import (
 	"context"
 	"fmt"
+	"regexp"
 	"slices"
+	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// wayBack finds the release before the last: the newest version that gives a container of HEAD another image.
-type wayBack struct {
-	// head has no containers if it does not render, or once the search has ended.
-	head promotion.App
-	// commit is that of the version, or "". entry is the index of the entry that has made the version.
-	commit string
-	entry  int
+// lookBack is the number of earlier changes of an app whose values the last change is compared with.
+const lookBack = 5
+
+// revertMark matches what git revert and the hosts of git write into the message of a commit.
+var revertMark = regexp.MustCompile(`(?mi)^(Revert "|revert(\(.*\))?: |This reverts (merge request|commit) )`)
+
+// goesBack reports whether the commit takes an earlier change back: its message says so, it restores an image, or all its fields
+// get values that they had shortly before. older holds the next changes of the app, and the walker finds more.
+func (t transition) goesBack(ctx context.Context, w *walker, older []transition) (bool, error) {
+	isOfOurs := t.step.Undone() != "" || strings.Contains(t.step.Message, " from "+t.name()+"@")
+	if isOfOurs || revertMark.MatchString(t.step.Message) {
+		return true, nil
+	}
+	change, renders := t.change(ctx)
+	if !renders {
+		return false, nil
+	}
+	open := fieldsOf(change)
+	for i := 0; i < lookBack && len(open) > 0; i++ {
+		if i == len(older) {
+			next, isFound, err := w.nextChange(ctx)
+			if !isFound {
+				return false, err
+			}
+			older = append(older, next)
+		}
+		earlier, renders := older[i].change(ctx)
+		if !renders || !older[i].earlier.exists() {
+			continue
+		}
+		objects := earlier.objects(change.after)
+		isRestored := func(f objectField) bool { return f.hadItsValueBefore(objects) }
+		restoresImage := slices.ContainsFunc(open, func(f objectField) bool { return f.isImage() && isRestored(f) })
+		open = slices.DeleteFunc(open, isRestored)
+		if restoresImage || len(open) == 0 {
+			return true, nil
+		}
+	}
+	return false, nil
 }
 
-func newWayBack(ctx context.Context, head *version) *wayBack {
-	containers, _ := head.containers(ctx) // The first entry reports the error.
-	return &wayBack{head: promotion.App{Name: head.app.Name(), Containers: containers}}
+// objectField is a changed field of an object.
+type objectField struct {
+	id manifest.ID
+	treediff.Change
 }
 
-// look takes the next older version, which can be nil, and the index that its entry will have.
-func (w *wayBack) look(ctx context.Context, v *version, entry int) {
-	if w.head.Containers == nil {
-		return
+func fieldsOf(c Change) (fields []objectField) {
+	for _, o := range c.objects(c.after) {
+		for _, field := range o.fields() {
+			fields = append(fields, objectField{id: o.id, Change: field})
+		}
 	}
-	containers, err := v.containers(ctx) // A version on which Argo CD fails was never deployed, and has no containers.
-	if graph.IsSkipped(err) {            // Its images are unknown, and may be the ones to go back to.
-		w.head.Containers = nil
-		return
-	}
-	pairs := promotion.PairsWithPast(w.head, promotion.App{Name: w.head.Name, Containers: containers})
-	differing := group.Where(pairs, func(pair promotion.Pair) bool { return pair.Partners != nil && pair.Differs() })
-	if len(differing) == 0 {
-		return
-	}
-	w.head.Containers = nil
-	if !slices.ContainsFunc(differing, func(pair promotion.Pair) bool { return pair.Uncertainty != "" || pair.NeedsDigest() }) {
-		w.commit, w.entry = v.commit, entry
-	}
+	return fields
 }
 
-// command returns History.GoBack. It names the commit of an entry if the history lists that, since the user has just seen it.
-func (w *wayBack) command(h *History) finding.Advice {
-	if w.commit == "" {
+func (f objectField) isImage() bool {
+	return len(f.Path) > 0 && syncrisk.IsImageField(values.PathOf(f.Path[len(f.Path)-1].Key))
+}
+
+// hadItsValueBefore reports whether the field had its new value before the changes of an older commit.
+func (f objectField) hadItsValueBefore(older []objectChange) bool {
+	return slices.ContainsFunc(older, func(o objectChange) bool {
+		lacksObject := o.before == nil && len(f.Path) > 0
+		return o.id == f.id && !lacksObject && isSame(treediff.At(orAbsent(o.before), f.Path), f.After)
+	})
+}
+
+// imagesBefore returns History.GoBack for the first entry of a history. It names the commit of the second entry if there is one,
+// since the user has just seen it.
+func (t transition) imagesBefore(ctx context.Context, h *History) finding.Advice {
+	change, renders := t.change(ctx)
+	isOtherField := func(f objectField) bool { return !f.isImage() }
+	if !renders || slices.ContainsFunc(fieldsOf(change), isOtherField) {
 		return ""
 	}
-	commit := w.commit
-	if w.entry < len(h.Entries) {
-		commit = h.Entries[w.entry].ID
+	was, _ := t.earlier.containers(ctx) // Both sides render.
+	is, _ := t.later.containers(ctx)
+	pairs := promotion.PairsWithPast(promotion.App{Name: h.App, Containers: is}, promotion.App{Name: h.App, Containers: was})
+	differing := group.Where(pairs, func(pair promotion.Pair) bool { return pair.Partners != nil && pair.Differs() })
+	isRefused := func(pair promotion.Pair) bool { return pair.Uncertainty != "" || pair.NeedsDigest() }
+	if len(differing) != len(fieldsOf(change)) || len(differing) == 0 || slices.ContainsFunc(differing, isRefused) {
+		return ""
+	}
+	commit := t.step.Parent
+	if len(h.Entries) > 1 {
+		commit = h.Entries[1].ID
 	}
 	return finding.Command("kubectl apl set image", "--from", fmt.Sprintf("%s@%.10s", h.App, commit), "--app", h.App, "--write")
 }

@@ -18,13 +18,15 @@ import (
 // maxReason limits the characters that are shown of a commit's body, and maxUndo those of a command, without -o wide.
 const maxReason, maxUndo = 240, 800
 
-// History lists the changes of an app, with a group for each commit.
-func (v View) History(h *history.Report) *report.Report {
+// History lists the changes of an app, with a group for each commit. since is the value of --since, or "".
+func (v View) History(h *history.Report, since string) *report.Report {
 	subject := phrase.Join(" of ", h.Path, h.App)
+	r := &report.Report{Summary: behindUpstream(h.Behind), Next: stepToPull(h.Behind)}
+	r.Verdict = fmt.Sprintf("%s: %s, newest first.", subject, finding.Count(len(h.Entries), "commit"))
 	if len(h.Entries) == 0 {
-		return &report.Report{Verdict: subject + ": no commit sets it.", Outcome: "The chart's own defaults are not in the history."}
+		r.Verdict = subject + ": no commit sets it" + inTheLast(since) + "."
+		r.Outcome = "The chart's own defaults are not in the history."
 	}
-	r := &report.Report{Verdict: fmt.Sprintf("%s: %s, newest first.", subject, finding.Count(len(h.Entries), "commit"))}
 	for _, entry := range h.Entries {
 		if entry.Unreadable != nil || entry.Cause == history.Unknown {
 			r.Outcome = "This history is incomplete. The entries below say where."
@@ -34,21 +36,27 @@ func (v View) History(h *history.Report) *report.Report {
 	return r
 }
 
-// Recent lists the latest commits of all apps.
-func (v View) Recent(recent *history.Recent) *report.Report {
-	if len(recent.Entries) == 0 {
-		return &report.Report{Verdict: "No commit changes an app."}
+// behindUpstream returns the sentence for a clone that is behind its upstream branch, or "" for nil.
+func behindUpstream(behind *history.Behind) string {
+	if behind == nil {
+		return ""
 	}
-	r := &report.Report{Verdict: finding.Count(len(recent.Entries), "recent commit") + " of all apps, newest first."}
-	for _, e := range recent.Entries {
-		g := report.Group{Title: commitTitle(e.Commit), Lines: []string{e.Subject, "Apps: " + v.list(e.Apps)}}
-		if e.Undo != "" {
-			g.Undo = []finding.Advice{e.Undo}
-		}
-		r.Groups = append(r.Groups, g)
+	return fmt.Sprintf("This clone is %s behind %s, whose changes are not listed.", finding.Count(behind.Commits, "commit"), behind.Upstream)
+}
+
+func stepToPull(behind *history.Behind) []finding.Advice {
+	if behind == nil {
+		return nil
 	}
-	r.Next = []finding.Advice{"see the values: " + finding.Command("kubectl apl history", recent.Entries[0].Apps[0])}
-	return r
+	return []finding.Advice{"get the newer commits: " + finding.Command("git pull")}
+}
+
+// inTheLast returns the words for a value of --since, with a space before them, or "" for "".
+func inTheLast(since string) string {
+	if since == "" {
+		return ""
+	}
+	return " in the last " + since
 }
 
 // historyEntry returns the group for one commit: its reasons, its changes and how to undo it. Long entries are shortened
@@ -109,7 +117,7 @@ func isLongList(value *history.Value) bool {
 }
 
 func commitTitle(c history.Commit) string {
-	date := c.Date.Local().Format("2006-01-02 15:04")
+	date := cmp.Or(c.Arrived, c.Date).Local().Format("2006-01-02 15:04")
 	if c.Cause == history.Unknown {
 		return date + " or earlier: this shallow clone starts at " + shortCommit(c.ID)
 	}

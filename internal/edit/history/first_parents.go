@@ -1,0 +1,140 @@
+package history
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+// This file reads a branch as Argo CD sees it: along first parents, where a merged branch is one commit.
+
+// Step is a commit with what it changes of its first parent. Its texts are not masked.
+type Step struct {
+	ID, Author, Message string
+	// Date is that of the author, and Arrived that of the committer.
+	Date, Arrived time.Time
+	// Parent is "" for the oldest commit of the clone. IsCut is true if the clone is shallow there.
+	Parent         string
+	IsMerge, IsCut bool
+	Files          []ChangedFile
+}
+
+// ChangedFile is a file of a Step. Before and After are the IDs of its blobs, or "" where it does not exist.
+type ChangedFile struct{ Path, Before, After string }
+
+// Steps returns at most count commits of some revisions that change one of the paths, newest first. The revisions are those of
+// git log, such as a commit or A..B. Each step lists only the files below those paths.
+func (r *Repo) Steps(ctx context.Context, revisions string, paths []string, count int) ([]Step, error) {
+	commits, err := r.logOf(ctx, revisions, paths, "--first-parent", "-m", "--max-count="+strconv.Itoa(count))
+	if r.isPartial && (err != nil || r.lacksEarlierFiles(ctx, commits)) {
+		return nil, errors.New("this clone lacks earlier versions of its files, since it was cloned with --filter; use a clone without that flag")
+	}
+	if err != nil {
+		return nil, err
+	}
+	var steps []Step
+	for _, c := range commits {
+		step := Step{ID: c.id, Author: c.author, Message: c.message, Date: c.date, Arrived: c.arrived, IsMerge: len(c.parentIDs) > 1, IsCut: c.isCut}
+		if len(c.parentIDs) > 0 {
+			step.Parent = c.parentIDs[0]
+		}
+		for _, file := range c.files {
+			step.Files = append(step.Files, ChangedFile{Path: file.path, Before: file.before, After: file.after})
+		}
+		steps = append(steps, step)
+	}
+	return steps, nil
+}
+
+// lacksEarlierFiles reports whether the clone lacks a version of a file that one of some commits has replaced.
+func (r *Repo) lacksEarlierFiles(ctx context.Context, commits []*commit) bool {
+	var blobs strings.Builder
+	for _, c := range commits {
+		for _, file := range group.Where(c.files, func(file fileChange) bool { return file.before != "" && file.isRegular }) {
+			blobs.WriteString(file.before + "\n")
+		}
+	}
+	out, err := r.git.WithInput(blobs.String()).Output(ctx, "cat-file", "--batch-check")
+	return err != nil || strings.Contains(out, " missing\n")
+}
+
+// Head returns the ID of the commit that is checked out.
+func (r *Repo) Head(ctx context.Context) (string, error) {
+	head, err := r.git.Line(ctx, "rev-parse", "--verify", "--quiet", "HEAD^{commit}")
+	if err == nil && head == "" {
+		return "", errors.New("the branch has no commit; commit its files first")
+	}
+	return head, err
+}
+
+// StepOf returns the commit whose ID starts with some digits. It returns an error unless HEAD contains that commit.
+func (r *Repo) StepOf(ctx context.Context, start string) (Step, error) {
+	id, err := r.git.Line(ctx, "rev-parse", "--verify", "--quiet", start+"^{commit}")
+	if err != nil || id == "" || !r.Contains(ctx, "HEAD", id) {
+		return Step{}, finding.Errorf("this branch has no commit %s; %s lists its commits", start, finding.Command("kubectl apl history"))
+	}
+	steps, err := r.Steps(ctx, id, nil, 1)
+	if err != nil {
+		return Step{}, err
+	}
+	return steps[0], nil
+}
+
+// Contains reports whether a commit is a revision, or an ancestor of it.
+func (r *Repo) Contains(ctx context.Context, revision, commit string) bool {
+	return r.git.Run(ctx, "merge-base", "--is-ancestor", commit, revision) == nil
+}
+
+// IsUnpushed reports whether the upstream branch lacks a commit. If there is no such branch, it asks all remote branches.
+func (r *Repo) IsUnpushed(ctx context.Context, commit string) bool { return r.unpushed(ctx)(commit) }
+
+// Blobs returns a reader of the versions of files. The caller closes it.
+func (r *Repo) Blobs() *gitcmd.Blobs { return &gitcmd.Blobs{Git: r.git} }
+
+// Undone returns the start of the ID of the commit that kubectl apl undo has taken back with this one, or "".
+func (s Step) Undone() string { return (&commit{message: s.Message}).undone() }
+
+// Behind says that the upstream branch, as it was last fetched, has commits that HEAD lacks.
+type Behind struct {
+	Upstream string `json:"upstream"`
+	Commits  int    `json:"commits"`
+}
+
+// Behind returns nil if HEAD has all commits of its upstream branch, or has no such branch. With paths, only the commits that
+// change one of them count.
+func (r *Repo) Behind(ctx context.Context, paths ...string) *Behind {
+	upstream, err := r.git.Line(ctx, "rev-parse", "--abbrev-ref", "@{upstream}")
+	if err != nil {
+		return nil
+	}
+	count, _ := r.git.Line(ctx, slices.Concat([]string{"rev-list", "--count", "HEAD..@{upstream}", "--"}, paths)...) // The log reports an error.
+	commits, _ := strconv.Atoi(count)
+	if commits == 0 {
+		return nil
+	}
+	return &Behind{Upstream: upstream, Commits: commits}
+}
+
+// ErrConflict means that git revert would stop at a conflict.
+var ErrConflict = errors.New("git revert would stop at a conflict with later commits")
+
+// Reverted returns the ID of the tree that git revert of a commit would give HEAD. It leaves only unreferenced objects in the clone.
+func (r *Repo) Reverted(ctx context.Context, s Step) (string, error) {
+	git := r.git.WithConfig("user.name=kubectl-apl", "user.email=kubectl-apl@invalid")
+	inverse, err := git.Line(ctx, "commit-tree", "--no-gpg-sign", "-m", "Revert", "-p", s.ID, s.Parent+"^{tree}")
+	if err != nil {
+		return "", err
+	}
+	tree, err := git.Output(ctx, "merge-tree", "--write-tree", "HEAD", inverse)
+	if gitcmd.ExitCode(err) == 1 {
+		return "", ErrConflict
+	}
+	return strings.TrimSpace(tree), err
+}

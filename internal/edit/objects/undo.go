@@ -1,0 +1,250 @@
+package objects
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
+)
+
+// UndoRequest is the input of Undo. Its EditRequest has no edits.
+type UndoRequest struct {
+	appedit.EditRequest
+	*releases.Undo
+	// Others holds the edits that take the same commit back in the platform's own apps.
+	Others []appedit.AppEdit
+}
+
+// Undone is the result of Undo.
+type Undone struct {
+	*appedit.Edits
+	// Later is a later commit that has changed one of the fields again, or "". HasConflict is true also if that commit is not known.
+	Later       string `json:"laterCommit,omitempty"`
+	HasConflict bool   `json:"-"`
+	// IsDone is true if the objects have their earlier values already.
+	IsDone bool `json:"-"`
+	// Next holds the steps after a refusal. The caller sets it.
+	Next []finding.Advice `json:"next,omitempty"`
+}
+
+// NeedsRevert reports whether no file of the apps can take the edit, so that only git revert takes the commit back.
+func (u Undone) NeedsRevert() bool {
+	lacksPlace := slices.ContainsFunc(u.Apps, func(a *appedit.EditResult) bool { return a.NoPlace != nil })
+	return (u.MissesFields() || lacksPlace) && !u.HasConflict
+}
+
+// Cause returns the first reason for a conflict, or for NeedsRevert.
+func (u Undone) Cause() string {
+	if u.MissesFields() {
+		missed := u.Objects.Missed[0]
+		return phrase.Join(": ", phrase.Join(" ", missed.Object, missed.Field), missed.Reason)
+	}
+	for _, a := range u.Apps {
+		if a.NoPlace != nil {
+			return a.NoPlace.Reason
+		}
+	}
+	return ""
+}
+
+// undoing is an app with the inverse of a commit's change.
+type undoing struct {
+	name    string
+	sources []*renderedApp
+	today   []manifest.Text
+	releases.Inverse
+}
+
+// Undo finds the edits that give the fields which a commit has changed their earlier values, and checks them as Set does. Unless
+// the result is refused, a render has confirmed that nothing else of these apps changes.
+func Undo(ctx context.Context, repo appedit.Repo, request UndoRequest) (Undone, error) {
+	request.Asked = askedBy(func(ctx context.Context, repo appedit.Repo) (evaluation, error) {
+		e, _, err := request.evaluate(ctx, repo)
+		return e, err
+	})
+	e, apps, err := request.evaluate(ctx, repo)
+	if err != nil {
+		return Undone{}, err
+	}
+	change := changeRequest{EditRequest: request.EditRequest, missed: e.missed, others: request.Others}
+	var undone Undone
+	for _, a := range group.Where(apps, func(a undoing) bool { return len(a.Conflicts) > 0 }) {
+		later, err := request.LaterChange(ctx, a.name, a.Conflicts[0], a.today)
+		if err != nil {
+			return Undone{}, err
+		}
+		undone.HasConflict = true
+		undone.Later = cmp.Or(undone.Later, later)
+		change.missed = append(a.missedConflicts(later), change.missed...)
+	}
+	undone.IsDone = len(change.missed) == 0 && !slices.ContainsFunc(apps, func(a undoing) bool { return !a.IsDone() })
+	undone.Edits, err = changeExactly(ctx, repo, e.wanted, apps, change)
+	return undone, err
+}
+
+// changeExactly is like changeObjects, but refuses an edit that changes more of the apps than is wanted.
+func changeExactly(ctx context.Context, repo appedit.Repo, wanted []wantedObject, apps []undoing, request changeRequest) (*appedit.Edits, error) {
+	if len(request.missed) > 0 {
+		return changeApps(ctx, repo, nil, request)
+	}
+	searched, err := searchApps(ctx, wanted)
+	if err != nil {
+		return nil, err
+	}
+	edits, err := changeApps(ctx, repo, searched, request)
+	if unproven, isUnproven := errors.AsType[unprovenError](err); isUnproven {
+		request.missed = append(request.missed, unproven.missed)
+		return changeApps(ctx, repo, nil, request)
+	}
+	if err != nil || edits.Refused() {
+		return edits, err
+	}
+	for _, a := range apps {
+		if id, isStray := a.Stray(a.today, a.editedBy(searched)); isStray {
+			request.missed = append(request.missed, a.missed(id, nil, "no edit of the app's files gives exactly the earlier object"))
+		}
+	}
+	if len(request.missed) > 0 {
+		return changeApps(ctx, repo, nil, request)
+	}
+	return edits, nil
+}
+
+// evaluate returns the objects of each app as they should be. The missed fields lack the conflicts.
+func (r UndoRequest) evaluate(ctx context.Context, repo appedit.Repo) (e evaluation, apps []undoing, _ error) {
+	e.finder = newFinder(repo, "")
+	for _, change := range r.Apps {
+		a, obstacle := e.finder.undoing(ctx, change)
+		if obstacle != "" {
+			e.missed = append(e.missed, appedit.MissedField{App: change.App, Reason: obstacle})
+			continue
+		}
+		apps = append(apps, a)
+		for _, id := range a.Added {
+			e.missed = append(e.missed, a.missed(id, nil, "the commit adds this object, and no edit removes one"))
+		}
+		for _, id := range a.Removed {
+			e.missed = append(e.missed, a.missed(id, nil, "the commit removes this object, and no edit brings one back"))
+		}
+		wanted := a.wantedObjects()
+		if count := countFields(wanted); count > keysearch.MaxFields {
+			e.missed = append(e.missed, appedit.MissedField{App: a.name, Reason: fmt.Sprintf("the commit changes %d fields, and an edit at most %d", count, keysearch.MaxFields)})
+		}
+		e.wanted = append(e.wanted, wanted...)
+	}
+	return e, apps, ctx.Err()
+}
+
+func countFields(wanted []wantedObject) (count int) {
+	for _, w := range wanted {
+		count += len(w.want.Fields())
+	}
+	return count
+}
+
+// undoing renders all sources of an app, and inverts its change. It returns an obstacle if no edit can take that back.
+func (f *finder) undoing(ctx context.Context, change releases.AppChange) (a undoing, obstacle string) {
+	if change.Obstacle != "" {
+		return a, change.Obstacle
+	}
+	refs, err := f.repo.Named(change.App, "")
+	if err != nil {
+		return a, "the app is gone, or has another name now"
+	}
+	if err := f.render(ctx, refs); err != nil {
+		return a, err.Error()
+	}
+	a.name = change.App
+	for _, ref := range refs {
+		if err := f.apps[ref].err; err != nil {
+			return a, err.Error()
+		}
+		f.printWarnings(ref)
+		a.sources = append(a.sources, f.apps[ref].rendered)
+		a.today = append(a.today, f.apps[ref].rendered.output.Texts...)
+	}
+	a.Inverse = change.InverseOn(a.today)
+	return a, ""
+}
+
+// wantedObjects returns the objects to change. If there are none, it returns one that stays as it is, so that an earlier commit of
+// the app is still pushed.
+func (a undoing) wantedObjects() (wanted []wantedObject) {
+	trees := map[manifest.ID]releases.Wanted{}
+	for _, w := range a.Wanted {
+		trees[w.ID] = w
+	}
+	var targets []Target
+	for _, source := range a.sources {
+		targets = append(targets, source.objects(func(id manifest.ID) bool {
+			return len(trees) == 0 || slices.ContainsFunc(a.Wanted, func(w releases.Wanted) bool { return w.ID.Kind == id.Kind })
+		})...)
+	}
+	if len(trees) == 0 && len(targets) > 0 {
+		return []wantedObject{{Target: targets[0], want: targets[0].wantAs(targets[0].Object.Tree)}}
+	}
+	for _, t := range targets {
+		if w, isWanted := trees[t.Object.ID]; isWanted {
+			wanted = append(wanted, t.restoredTo(w))
+		}
+	}
+	return wanted
+}
+
+// restoredTo returns the target with its earlier values.
+func (t Target) restoredTo(w releases.Wanted) wantedObject {
+	if t.isSecret() {
+		return wantedObject{Target: t, refusal: "no edit writes a Secret"}
+	}
+	after := w.Tree
+	if t.app.Chart != nil || len(t.app.KustomizedCharts()) > 0 {
+		after = w.WithoutChecksums
+	}
+	return t.wantedExactly(after)
+}
+
+// editedBy returns the documents of all sources after the edits of a search.
+func (a undoing) editedBy(searched []*appChange) (documents []manifest.Text) {
+	for _, source := range a.sources {
+		texts := source.output.Texts
+		for _, change := range searched {
+			switch {
+			case change.built != nil && slices.Contains(source.kustomized, change.renderedApp):
+				texts = change.built
+			case change.renderedApp == source && source.edited != nil:
+				texts = source.edited
+			}
+		}
+		documents = append(documents, texts...)
+	}
+	return documents
+}
+
+func (a undoing) missed(id manifest.ID, field treediff.Path, reason string) appedit.MissedField {
+	id.Name = workload.WithoutHash(id)
+	source := a.sources[0]
+	return appedit.MissedField{App: a.name, Object: source.objectName(id), Field: source.shownPath(field), Reason: reason}
+}
+
+// missedConflicts returns a record of each conflict. The later commit is that of the first, or "".
+func (a undoing) missedConflicts(later string) (missed []appedit.MissedField) {
+	for i, conflict := range a.Conflicts {
+		by := "a later commit"
+		if i == 0 && later != "" {
+			by = fmt.Sprintf("the later commit %.10s", later)
+		}
+		missed = append(missed, a.missed(conflict.ID, conflict.Path, by+" has changed it again"))
+	}
+	return missed
+}

@@ -1,0 +1,267 @@
+package releases
+
+import (
+	"context"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+// Undo is a commit to take back, with what it has done to some apps.
+type Undo struct {
+	// Commit has no secrets.
+	Commit history.Commit
+	Apps   []AppChange
+	// BringsBack is the start of the ID of the commit that Commit has taken back, if Commit is an undo itself.
+	BringsBack string
+
+	request Request
+	step    history.Step
+}
+
+// AppChange is what a commit has done to one app.
+type AppChange struct {
+	App string
+	Change
+	// Obstacle says why no edit can take the change back, or is "". The Change is then not to be used.
+	Obstacle string
+
+	transition transition
+}
+
+// Selection says which change of which apps is to be taken back.
+type Selection struct {
+	// Apps holds the apps that the user has named. Without any, the commit is taken back in all apps, or in all add-ons.
+	Apps       []preview.NamedApp
+	OnlyAddOns bool
+	// Commit is the start of the commit's ID, or "" for the last change.
+	Commit string
+	// After is a commit that the last change has to follow, or "".
+	After string
+	// HasFailed reports whether the last edit in this clone was the undo that has a mark of history.UndoMark, and has failed.
+	HasFailed func(mark string) bool
+}
+
+// FindUndo returns the selected change, or nil if there is none. If the last change is an undo that is not finished, it returns the
+// change that this has taken back.
+func FindUndo(ctx context.Context, request Request, s Selection) (*Undo, error) {
+	if s.Commit != "" {
+		return s.named(ctx, request, s.Commit)
+	}
+	step, changed, err := s.last(ctx, request)
+	if err != nil || changed == nil {
+		return nil, err
+	}
+	if undone := step.Undone(); undone != "" && (request.Clone.IsUnpushed(ctx, step.ID) || s.HasFailed(history.UndoMark(undone))) {
+		return s.unfinished(ctx, request, undone, changed)
+	}
+	undo := newUndo(ctx, request, step, changed)
+	return undo, undo.checkIsLast(ctx)
+}
+
+func newUndo(ctx context.Context, request Request, step history.Step, changed []transition) *Undo {
+	commit := describeCommit(step, request.Detector, secretsOfAll(ctx, request.Detector, changed))
+	undo := &Undo{Commit: commit, BringsBack: step.Undone(), request: request, step: step}
+	for _, t := range changed {
+		change, _ := t.change(ctx) // The obstacle says if a side does not render.
+		undo.Apps = append(undo.Apps, AppChange{App: t.name(), Change: change, Obstacle: t.obstacle(ctx), transition: t})
+	}
+	return undo
+}
+
+// Names returns the names of the apps.
+func (u *Undo) Names() (names []string) {
+	for _, a := range u.Apps {
+		names = append(names, a.App)
+	}
+	return names
+}
+
+// Merges reports whether the commit has merged another one, which can be "".
+func (u *Undo) Merges(ctx context.Context, commit string) bool {
+	clone := u.request.Clone
+	return commit != "" && u.step.IsMerge && clone.Contains(ctx, u.step.ID, commit) && !clone.Contains(ctx, u.step.Parent, commit)
+}
+
+// obstacle returns AppChange.Obstacle.
+func (t transition) obstacle(ctx context.Context) string {
+	switch {
+	case !t.earlier.exists():
+		return "the commit adds the app"
+	case !t.later.exists():
+		return "the commit removes the app"
+	case t.later.movesObjectsOf(ctx, t.earlier):
+		return "the commit gives the app another destination"
+	case !slices.Equal(t.earlier.revisions(), t.later.revisions()):
+		return "the commit gives the app another chart or revision"
+	}
+	if _, err := t.later.objects(ctx); err != nil {
+		return "the app does not render after the commit: " + t.later.problem(ctx)
+	}
+	if _, err := t.earlier.objects(ctx); err != nil {
+		return "the app does not render before the commit: " + t.earlier.problem(ctx)
+	}
+	return ""
+}
+
+// revisions returns the chart and the revision of each source.
+func (v *version) revisions() (revisions []string) {
+	for _, in := range v.pair.After.Inputs {
+		revisions = append(revisions, in.Chart+"@"+in.TargetRevision)
+	}
+	return group.Once(revisions)
+}
+
+// named returns the change of the commit whose ID starts with some digits.
+func (s Selection) named(ctx context.Context, request Request, start string) (*Undo, error) {
+	step, err := request.Clone.StepOf(ctx, start)
+	switch {
+	case err != nil:
+		return nil, err
+	case step.IsCut:
+		return nil, finding.Errorf("this shallow clone starts at commit %.10s; run %s", step.ID, finding.Command("git fetch --unshallow"))
+	}
+	changed, err := s.changedBy(ctx, request, step)
+	if err != nil || len(changed) == 0 {
+		return nil, err
+	}
+	return newUndo(ctx, request, step, changed), nil
+}
+
+// unfinished returns the change of a commit in those apps in which an undo has taken it back.
+func (s Selection) unfinished(ctx context.Context, request Request, commit string, undone []transition) (*Undo, error) {
+	s.Apps = nil
+	for _, t := range undone {
+		app, err := request.Apps.One(t.name())
+		if err != nil {
+			return nil, err
+		}
+		s.Apps = append(s.Apps, app)
+	}
+	return s.named(ctx, request, commit)
+}
+
+// changedBy returns those of the selected apps that a commit changes.
+func (s Selection) changedBy(ctx context.Context, request Request, step history.Step) (changed []transition, _ error) {
+	if len(s.Apps) == 0 {
+		all := newAllApps(request, s.OnlyAddOns)
+		if paths := all.paths(); paths != nil && !touches(step, paths) {
+			return nil, nil
+		}
+		return all.changedBy(ctx, step)
+	}
+	for _, app := range s.Apps {
+		t, err := transitionOf(ctx, request, app, step)
+		if err != nil {
+			return nil, err
+		}
+		if t.changesApp(ctx) {
+			changed = append(changed, t)
+		}
+	}
+	return changed, nil
+}
+
+// transitionOf returns an app of the work tree before and after a commit.
+func transitionOf(ctx context.Context, request Request, app preview.NamedApp, step history.Step) (t transition, err error) {
+	head, err := atHead(ctx, app, request)
+	if err != nil {
+		return t, err
+	}
+	t = transition{step: step, later: head}
+	if head.commit != step.ID {
+		t.later, err = head.at(ctx, step.ID, mayDiffer)
+		if err != nil {
+			return t, err
+		}
+	}
+	t.earlier, err = t.later.before(ctx, step)
+	if err != nil || t.later.exists() || t.earlier.exists() {
+		return t, err
+	}
+	w := newWalker(request.Clone, head) // An assumed app can have moved in steps that only a walk follows.
+	defer w.close()
+	walked, isFound, err := w.find(ctx, step.Parent, func(other transition) bool { return other.step.ID == step.ID })
+	if isFound {
+		return walked, nil
+	}
+	return t, err
+}
+
+// last returns the newest commit that changes one of the selected apps, with those that it changes.
+func (s Selection) last(ctx context.Context, request Request) (last history.Step, changed []transition, _ error) {
+	if len(s.Apps) == 0 {
+		return s.lastOfAll(ctx, request)
+	}
+	for _, app := range s.Apps {
+		t, isFound, err := lastChangeOf(ctx, request, app)
+		switch {
+		case err != nil:
+			return last, nil, err
+		case !isFound, s.After != "" && request.Clone.Contains(ctx, s.After, t.step.ID):
+		case t.step.ID == last.ID:
+			changed = append(changed, t)
+		case last.ID == "" || request.Clone.Contains(ctx, t.step.ID, last.ID):
+			last, changed = t.step, []transition{t}
+		}
+	}
+	return last, changed, nil
+}
+
+func lastChangeOf(ctx context.Context, request Request, app preview.NamedApp) (transition, bool, error) {
+	head, err := atHead(ctx, app, request)
+	if err != nil {
+		return transition{}, false, err
+	}
+	w := newWalker(request.Clone, head)
+	defer w.close()
+	return w.nextChange(ctx)
+}
+
+func (s Selection) lastOfAll(ctx context.Context, request Request) (history.Step, []transition, error) {
+	all := newAllApps(request, s.OnlyAddOns)
+	steps, err := request.Clone.Steps(ctx, phrase.Join("..", s.After, "HEAD"), all.paths(), lookedAtPerEntry)
+	if err != nil {
+		return history.Step{}, nil, err
+	}
+	for _, step := range steps {
+		changed, err := all.changedBy(ctx, step)
+		if err != nil || len(changed) > 0 {
+			return step, changed, err
+		}
+	}
+	return history.Step{}, nil, nil
+}
+
+// NotLastError means that a change is not taken back unless the user names its commit.
+type NotLastError struct{ error }
+
+// Unwrap returns the error with its advice.
+func (e NotLastError) Unwrap() error { return e.error }
+
+// checkIsLast returns a NotLastError if the upstream branch may have a later change, or if the change has gone back itself.
+func (u *Undo) checkIsLast(ctx context.Context) error {
+	for _, a := range u.Apps {
+		t := a.transition
+		if behind := u.request.Clone.Behind(ctx, t.later.paths()...); behind != nil {
+			const format = "%s has newer commits of the files of %s, so the last change may be among them; run %s first"
+			return NotLastError{finding.Errorf(format, behind.Upstream, a.App, finding.Command("git pull"))}
+		}
+		w := newWalker(u.request.Clone, t.earlier)
+		goesBack, err := t.goesBack(ctx, w, nil)
+		w.close()
+		if err != nil {
+			return err
+		}
+		if goesBack {
+			const format = "the last change of %s, commit %.10s, went back to earlier values, and its undo would bring again what it has withdrawn; " +
+				"name the commit that you mean with --commit, as %s lists them"
+			return NotLastError{finding.Errorf(format, a.App, u.step.ID, finding.Command("kubectl apl history", a.App))}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,80 @@
+package apps
+
+import (
+	"context"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
+)
+
+// listRecent lists the latest commits of all apps outside a values repo. People get each commit as soon as it is known.
+func (o *historyOptions) listRecent(ctx context.Context) error {
+	limit := o.limitOr(defaultReleases)
+	recent, err := o.readRecent(ctx, limit, func(soFar *releases.Recent) error {
+		if !o.HumanReadable() {
+			return nil
+		}
+		return o.Print(o.View().RecentEntries(soFar, len(soFar.Entries)-1), false)
+	})
+	if err != nil {
+		return err
+	}
+	if !o.HumanReadable() {
+		return o.Finish(&report.Report{}, recent, false, cli.Outcome{})
+	}
+	return o.Print(o.View().EndOfRecent(recent, limit, o.since), false)
+}
+
+// readRecent reads the commits that changed the objects of any app. In a values repo, only the add-ons count.
+func (o *historyOptions) readRecent(ctx context.Context, limit int, found func(*releases.Recent) error) (*releases.Recent, error) {
+	past, err := o.openPast(ctx)
+	if err != nil {
+		return nil, err
+	}
+	defer past.Close()
+	request := releases.RecentRequest{Request: past.Request, OnlyAddOns: o.ArgoRoot == ""}
+	request.Limit = limit
+	request.Since = o.earliest
+	if o.Format == cli.Table {
+		request.MaxEffects = report.Few
+	}
+	recent := releases.NewRecent(ctx, past.Clone)
+	return recent, recent.Read(ctx, request, found)
+}
+
+// listRecentOfPlatform lists the latest commits of all apps of a values repo, with its add-ons.
+func (o *historyOptions) listRecentOfPlatform(ctx context.Context, tree *repotree.Tree, clone *history.Repo) error {
+	const forPeople, forScripts = 20, 100
+	limit := o.limitOr(forScripts)
+	if o.Format == cli.Table {
+		limit = o.limitOr(forPeople)
+	}
+	files, err := tree.Repo(ctx)
+	if err != nil {
+		return err
+	}
+	files.Helm = o.OfflineHelm(ctx)
+	ofPlatform, err := clone.Recent(ctx, files, o.earliest, limit)
+	if err != nil {
+		return err
+	}
+	recent := releases.NewRecent(ctx, clone)
+	if inventory.HasAddOns(files.Files) {
+		recent, err = o.readRecent(ctx, limit, func(*releases.Recent) error { return nil })
+		if err != nil {
+			return err
+		}
+	}
+	recent.Join(ctx, clone, ofPlatform, limit)
+	r := o.View().EndOfRecent(recent, limit, o.since)
+	if len(recent.Entries) > 0 {
+		next := r.Next
+		r = o.View().RecentEntries(recent, 0)
+		r.Next = next
+	}
+	return o.Finish(r, recent, false, cli.Outcome{})
+}
