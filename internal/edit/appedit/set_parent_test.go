@@ -3,6 +3,8 @@ package appedit_test
 import (
 	"cmp"
 	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -83,9 +85,9 @@ func TestSetInParentChart(t *testing.T) {
 	for name, tc := range map[string]struct {
 		// Each of these has a default: overList, passesObject, listOfApps and release.
 		loop, source, values, words string
-		// unset is a key that kubectl apl values removes from shop-prod, in place of the words.
-		unset string
-		files files
+		// unset and remove are keys for those flags of kubectl apl values shop-prod, which runs in place of the words.
+		unset, remove string
+		files         files
 		// file is the value of --file.
 		file string
 
@@ -102,8 +104,23 @@ func TestSetInParentChart(t *testing.T) {
 		},
 		"a removed key":                {unset: "replicas", old: "      replicas: 2\n"},
 		"also in a file with an alias": {values: listOfApps + "a: &a 1\nb: *a\n", unset: "replicas", old: "      replicas: 2\n"},
-		"the first key of an item":     {values: listOfApps + "  - name: blog\n", words: "replicas blog-prod 3", old: "blog\n", new: "blog\n    values:\n      replicas: 3\n"},
-		"a parameter from a map":       {loop: overMap, source: parameter, values: mapOfApps, old: "'1.9'} # Kept.", new: "'1.10'} # Kept."},
+		"the last key of an app in a map": {
+			loop: overMap, values: "env: prod\napps:\n  shop:\n    values: {replicas: 2}\n", unset: "replicas", old: "\n    values: {replicas: 2}", new: " {}",
+		},
+		"a default of the parent comes back": {
+			loop: overMap, files: files{"root/values.yaml": "apps: {shop: {values: {replicas: 3}}}\n"},
+			values: "env: prod\napps: {shop: {values: {replicas: 2, tag: v1}}}\n", unset: "replicas", old: "replicas: 2, ",
+		},
+		"or a null removes it": {
+			loop: overMap, files: files{"root/values.yaml": "apps: {shop: {values: {extra: a}}}\n"},
+			values: "env: prod\napps: {shop: {values: {extra: b, tag: v1}}}\n", remove: "extra", old: "extra: b", new: "extra: null",
+		},
+		"a constant is overridden": {
+			source: "path: chart\n    helm: {valuesObject: {{ merge (dict) .values (dict \"replicas\" 2) | toJson }} }", words: "replicas cart-prod 3",
+			old: "\"1.9\"\n", new: "\"1.9\"\n      replicas: 3\n",
+		},
+		"the first key of an item": {values: listOfApps + "  - name: blog\n", words: "replicas blog-prod 3", old: "blog\n", new: "blog\n    values:\n      replicas: 3\n"},
+		"a parameter from a map":   {loop: overMap, source: parameter, values: mapOfApps, old: "'1.9'} # Kept.", new: "'1.10'} # Kept."},
 		"images of Kustomize": {
 			loop: overMap, source: "path: base\n    kustomize: {images: ['web=example.test/web:{{ .tag }}']}", values: mapOfApps, old: "'1.9'} # Kept.", new: "'1.10'} # Kept.",
 		},
@@ -159,6 +176,10 @@ func TestSetInParentChart(t *testing.T) {
 			files:  files{"root/prod/replicas": "2"}, values: withoutReplicas, words: "replicas shop-prod 3",
 			wantRefusal: "root/prod/replicas:1 sets replicas, and other apps read it",
 		},
+		"nor one whose value the template alters": {
+			source: "path: chart\n    helm: {valuesObject: {{ merge (dict) .values (dict \"replicas\" ($.Files.Get \"prod/cart\" | len)) | toJson }} }",
+			files:  files{"root/prod/cart": "xx"}, words: "replicas cart-prod 3", wantRefusal: "no value of the parent chart",
+		},
 		"an object of the parent": {
 			files: files{"root/templates/tags.yaml": previewtest.ConfigMap("tags", "'{{ (last .Values.apps).values.tag }}'")}, wantRefusal: "other apps read it",
 		},
@@ -178,11 +199,16 @@ func TestSetInParentChart(t *testing.T) {
 			repo := appedit.OpenArgoFolder(t, t.TempDir(), tc.file, all)
 			defer repo.Close()
 			var edits *appedit.Edits
-			if tc.unset == "" {
+			editValues := func(request valuesedit.Request) *appedit.Edits {
+				return fixture.Must(appedit.EditApps(t.Context(), repo, []string{"shop-prod"}, appedit.EditRequest{Request: request}))
+			}
+			switch {
+			case tc.unset != "":
+				edits = editValues(valuesedit.Request{Unset: []values.Path{values.PathOf(tc.unset)}})
+			case tc.remove != "":
+				edits = editValues(valuesedit.Request{Remove: []values.Path{values.PathOf(tc.remove)}})
+			default:
 				edits = fixture.Must(objects.Set(t.Context(), repo, setRequest(t, cmp.Or(tc.words, release), workload.Flags{})))
-			} else {
-				request := appedit.EditRequest{Request: valuesedit.Request{Unset: []values.Path{values.PathOf(tc.unset)}}}
-				edits = fixture.Must(appedit.EditApps(t.Context(), repo, []string{"shop-prod"}, request))
 			}
 			if refusal := refusalOf(edits); !strings.Contains(refusal, tc.wantRefusal) || edits.Refused() != (tc.wantRefusal != "") {
 				t.Fatalf("the refusal is %q, want %q", refusal, tc.wantRefusal)
@@ -194,6 +220,19 @@ func TestSetInParentChart(t *testing.T) {
 			fixture.Same(t, "the edited files", editedFiles(edits), want)
 		})
 	}
+}
+
+func TestAssumedCopiesOfParentStopNoEdit(t *testing.T) {
+	t.Parallel()
+	const bootstrap = "path: root, helm: {valueFiles: ['values-{{ .Values.env }}.yaml']}"
+	files := previewtest.Join(parentRepo(overList, passesObject, listOfApps), previewtest.Chart("bootstrap", "", previewtest.App("root", bootstrap)))
+	dir := t.TempDir()
+	fixture.Check(t, os.MkdirAll(filepath.Join(dir, "root", "ci"), 0o755))
+	fixture.Check(t, os.Symlink("../values-prod.yaml", filepath.Join(dir, "root", "ci", "prod-values.yaml")))
+	repo := appedit.OpenArgoFolder(t, dir, "", files)
+	defer repo.Close()
+	edits := fixture.Must(objects.Set(t.Context(), repo, setRequest(t, "replicas shop-prod 3", workload.Flags{})))
+	fixture.Same(t, "the edited files", editedFiles(edits), previewtest.Files{parentValues: strings.Replace(listOfApps, "replicas: 2", "replicas: 3", 1)})
 }
 
 func TestValuesOfChildHaveLinesOfParent(t *testing.T) {

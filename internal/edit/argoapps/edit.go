@@ -172,7 +172,11 @@ func (s *Stack) Unset(ctx context.Context, keys []values.Path, scope Scope) (Edi
 			if !isSet || isOtherFile || isDefault {
 				continue
 			}
-			if err := e.removeFrom(ctx, i, key); err != nil {
+			unset := e.removeFrom
+			if s.isMadeByParent(layer) {
+				unset = e.unsetInParent
+			}
+			if err := unset(ctx, i, key); err != nil {
 				return Edit{}, err
 			}
 			break
@@ -262,11 +266,10 @@ func (e *editor) remove(ctx context.Context, key values.Path) error {
 
 // removeFrom takes a key out of a layer, or out of the values from which the parent chart makes that layer.
 func (e *editor) removeFrom(ctx context.Context, layer int, key values.Path) error {
-	removal := Change{Key: key, Value: treediff.Absent{}}
 	if e.isMadeByParent(e.Layers[layer]) {
-		return e.removeInParent(ctx, removal, layer)
+		return e.removeInParent(ctx, layer, key)
 	}
-	return e.give(layer, removal)
+	return e.give(layer, Change{Key: key, Value: treediff.Absent{}})
 }
 
 // give records a change for a layer, or returns a NoPlaceError if the layer cannot take it.

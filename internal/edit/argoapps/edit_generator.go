@@ -54,12 +54,12 @@ func (s *Stack) changedScalars(c Change) (changes []Change, hasSameShape bool) {
 
 // setScalarInGenerator gives a key a scalar, and reports false if no scalar of a generator reaches the key.
 func (e *editor) setScalarInGenerator(ctx context.Context, key values.Path, value any) (isMade bool, err error) {
-	if !e.generated.hasScalar(key, value) { // An earlier change can have edited the same scalar.
+	if !e.generated.hasValue(key, value) { // An earlier change can have edited the same scalar.
 		edit, next := e.generated.findInGenerator(ctx, key, value)
 		if next == nil {
 			return false, nil
 		}
-		if !next.hasScalar(key, value) {
+		if !next.hasValue(key, value) {
 			return false, e.refuseOtherValue(ctx, edit, key)
 		}
 		if err := e.App.checkGeneratorEdit(ctx, edit, key, e.scope); err != nil {
@@ -116,7 +116,7 @@ func (s *Stack) findInGenerator(ctx context.Context, key values.Path, value any)
 		next, err := s.WithFiles(ctx, edit.texts)
 		switch {
 		case err != nil:
-		case next.hasScalar(key, value):
+		case next.hasValue(key, value):
 			return edit, next
 		case changed == nil && !values.Equal(next.valueAt(key), old):
 			found, changed = edit, next
@@ -134,9 +134,9 @@ func (s *Stack) valueAt(key values.Path) any {
 	return values.At(s.Layers[highest].Values, key)
 }
 
-// hasScalar reports whether the layers give a key a scalar. The template of a set decides whether digits are a number or a string,
+// hasValue reports whether the layers give a key a value. The template of the Application decides whether digits are a number or a string,
 // so either counts if a chart prints both alike.
-func (s *Stack) hasScalar(key values.Path, wanted any) bool {
+func (s *Stack) hasValue(key values.Path, wanted any) bool {
 	value := s.valueAt(key)
 	if values.Equal(value, wanted) {
 		return true

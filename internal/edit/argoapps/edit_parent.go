@@ -35,7 +35,7 @@ func (s *Stack) isPassedByParent(highest int) bool {
 // setInParent makes a change in the line of the parent's files that sets the key. If that line is for other apps too, or if there is
 // none, it adds a key that reaches this app alone.
 func (e *editor) setInParent(ctx context.Context, c Change, highest int) error {
-	if e.generated.hasChange(c) { // An earlier change can have edited the same line.
+	if e.generated.hasValue(c.Key, c.Value) { // An earlier change can have edited the same line.
 		e.noteRetyped(c)
 		return nil
 	}
@@ -43,7 +43,7 @@ func (e *editor) setInParent(ctx context.Context, c Change, highest int) error {
 	if next == nil {
 		return e.addInParent(ctx, c, highest)
 	}
-	if !next.hasChange(c) {
+	if !next.hasValue(c.Key, c.Value) {
 		return e.refuseOtherValue(ctx, source, c.Key)
 	}
 	place := e.App.placeOfEdit(ctx, source, e.scope)
@@ -73,9 +73,14 @@ func mayBeOverridden(source generatorEdit, place Place) bool {
 
 // addInParent is setInParent for a key that no line of the parent's files sets as a whole.
 func (e *editor) addInParent(ctx context.Context, c Change, highest int) error {
-	edit, next, place := e.findNewKey(ctx, c, Change{})
 	isSetByParent := highest >= 0 && e.isMadeByParent(e.Layers[highest])
 	refusal := e.noPlace(c.Key, highest)
+	var edit generatorEdit
+	var next *Stack
+	var place Place
+	if !isSetByParent || !e.generated.mayComeFromDataFile(ctx, c.Key) {
+		edit, next, place = e.findNewKey(ctx, c, Change{})
+	}
 	switch {
 	case next == nil && isSetByParent && !treediff.IsScalar(c.Value):
 		return e.setScalarsInParent(ctx, c, highest)
@@ -88,12 +93,29 @@ func (e *editor) addInParent(ctx context.Context, c Change, highest int) error {
 		}
 		return refusal
 	}
-	if !isSetByParent {
+	if isSetByParent {
+		e.note("The edit overrides a value that " + e.Layers[highest].File + " makes.")
+	} else {
 		inline := slices.IndexFunc(e.Layers, e.isMadeByParent)
 		e.noteSource(c.Key, inline, highest)
 		e.noteCopy(c, inline, highest)
 	}
 	return e.keep(c, edit, next)
+}
+
+// mayComeFromDataFile reports whether a key can depend on a file that a template of the parent chart reads, as when the template
+// alters a tag. It renders the parent with all those files empty.
+func (s *Stack) mayComeFromDataFile(ctx context.Context, key values.Path) bool {
+	texts := joinTexts(s.Edited, nil)
+	for _, file := range s.App.parent().dataFiles {
+		texts[file] = []byte("\n")
+	}
+	parent, err := s.App.Pair.Owner.After.Regenerated(ctx, texts)
+	if err != nil || parent.Child(s.App.Pair.After.Name) == nil {
+		return true
+	}
+	without, err := s.WithFiles(ctx, texts)
+	return err != nil || !values.Equal(without.valueAt(key), s.valueAt(key))
 }
 
 // setScalarsInParent changes a list that the template builds from several values. The list has to keep its shape.
@@ -113,21 +135,6 @@ func (e *editor) setScalarsInParent(ctx context.Context, c Change, highest int) 
 	return nil
 }
 
-// removeInParent removes the value of the parent's files from which a layer gets a key.
-func (e *editor) removeInParent(ctx context.Context, c Change, layer int) error {
-	if e.generated.hasChange(c) {
-		return nil
-	}
-	edit, next := e.generated.findSource(ctx, c)
-	if next == nil {
-		return e.noPlace(c.Key, layer)
-	}
-	if err := e.App.checkGeneratorEdit(ctx, edit, c.Key, e.scope); err != nil {
-		return err
-	}
-	return e.keep(c, edit, next)
-}
-
 // keep goes on with the stack after an edit of the parent's files, unless the change is a null that would not reach the cluster.
 func (e *editor) keep(c Change, edit generatorEdit, next *Stack) error {
 	if c.Value == nil && next.Layers[next.highestThatSets(c.Key)].Field == render.FieldValuesObject && !e.App.Pair.KeepsNulls() {
@@ -142,17 +149,6 @@ func (e *editor) keep(c Change, edit generatorEdit, next *Stack) error {
 	return nil
 }
 
-// hasChange reports whether the layers give a key its new value. For a removal, only the layers of the parent chart count.
-func (s *Stack) hasChange(c Change) bool {
-	if !treediff.IsAbsent(c.Value) {
-		return s.hasScalar(c.Key, c.Value)
-	}
-	return !slices.ContainsFunc(s.Layers, func(layer Layer) bool {
-		_, isSet := values.Lookup(layer.Values, c.Key)
-		return isSet && s.isMadeByParent(layer)
-	})
-}
-
 // findSource returns the edit of the line from which the app's set or parent chart takes a key, and the stack after it. The stack
 // is nil if there is no such line. It lacks the change if the template alters the new value.
 func (s *Stack) findSource(ctx context.Context, c Change) (generatorEdit, *Stack) {
@@ -162,7 +158,7 @@ func (s *Stack) findSource(ctx context.Context, c Change) (generatorEdit, *Stack
 	}
 	if s.App.parent() != nil {
 		for edit := range s.App.editsAmong(ctx, s.Edited, candidatesOf(s.newKeySearch(ctx).sources(c.Key), c.Value)) {
-			if next, err := s.WithFiles(ctx, edit.texts); err == nil && next.hasChange(c) {
+			if next, err := s.WithFiles(ctx, edit.texts); err == nil && next.hasValue(c.Key, c.Value) {
 				return edit, next
 			}
 		}
@@ -186,7 +182,7 @@ func (e *editor) findNewKey(ctx context.Context, c Change, source Change) (found
 	}
 	for edit := range e.App.editsAmong(ctx, s.Edited, candidates) {
 		next, err := s.WithFiles(ctx, edit.texts)
-		if err != nil || !next.hasChange(c) || len(s.otherChangedKeys(next, c.Key)) > 0 {
+		if err != nil || !next.hasValue(c.Key, c.Value) || len(s.otherChangedKeys(next, c.Key)) > 0 {
 			continue
 		}
 		at := e.App.placeOfEdit(ctx, edit, e.scope)

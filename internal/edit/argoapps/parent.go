@@ -209,7 +209,7 @@ func (p *parentChart) isStoodForBy(other *App) bool {
 	if other.Pair == owner.Pair {
 		return true
 	}
-	if !other.IsAssumed() || other.failure() == nil {
+	if !other.Pair.Root().After.Guessed || other.failure() == nil {
 		return false
 	}
 	folder := path.Clean(owner.Input.Path)

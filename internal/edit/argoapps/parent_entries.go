@@ -148,7 +148,7 @@ func (a *App) fileInParent() string {
 	if parent == nil || a.Pair.After.DoubtOfRepo() != nil {
 		return ""
 	}
-	name := group.Where(a.wordsApartFromSiblings(), func(word string) bool { return !environment.Is(word) })
+	name := group.Where(a.wordsApartFromSiblings(), func(word string) bool { return !environment.Is(word) }) // An only child needs none.
 	mayTakeEdit := func(file string) bool { return Scope{}.mayWrite(a.placeInParent(file)) }
 	for _, e := range a.entriesIn(parent.entries()) {
 		file := e.layer.Place.File

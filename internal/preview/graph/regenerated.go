@@ -134,13 +134,12 @@ func (n *Node) withRegeneratedOptions(ctx context.Context, files map[string][]by
 		source := kubefields.NestedMap(values.At(tree, at))
 		for _, tool := range []string{render.ToolHelm, render.ToolKustomize} {
 			options := kubefields.NestedMap(values.At(generated.Tree, at), tool)
+			isFromChart := source != nil && !n.finder.isSet() // A chart can leave out options that would be empty.
 			switch {
-			case source == nil:
-			case options == nil && !n.finder.isSet():
-				delete(source, tool)
-			case options == nil:
-			case source[tool] != nil, !n.finder.isSet(): // A chart can leave out options that would be empty.
+			case options != nil && (isFromChart || source[tool] != nil):
 				source[tool] = options
+			case isFromChart:
+				delete(source, tool)
 			}
 		}
 	}
