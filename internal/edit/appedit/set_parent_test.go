@@ -255,7 +255,10 @@ func TestListNamesFileOfParent(t *testing.T) {
 		"an entry with a value of the app": {passesObject, listOfApps, parentValues},
 		"an empty one beside such a one":   {passesObject, "env: prod\napps: [{name: cart, values: {tag: v1}}, {name: shop}]\n", parentValues},
 		"a file with the app's name":       {fromFile, "env: prod\napps: [name: cart, name: shop]\n", "root/prod/shop"},
-		"an entry that gives nothing":      {"path: chart", listOfApps, ""},
+		"an entry that all apps get": {
+			"path: chart\n    helm: {values: {{ toYaml (omit $.Values \"apps\") | quote }} }", "env: prod\napps: [name: cart, name: shop]\nshop: {tag: v1}\n", "",
+		},
+		"an entry that gives nothing": {"path: chart", listOfApps, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

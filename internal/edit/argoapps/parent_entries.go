@@ -187,7 +187,8 @@ func (a *App) entryOfTwin(parent *Stack) (entry, bool) {
 				continue
 			}
 			for _, e := range twin.entriesIn(twin.parent().entries()) {
-				if hasAll(e.words, a.ownWords()) && !isInList(e.at) && twin.hasPassedValue(e.value) {
+				isPassedOn := twin.hasPassedValue(e.value) && !twin.siblingHasWhole(e)
+				if hasAll(e.words, a.ownWords()) && !isInList(e.at) && isPassedOn {
 					return entry{parentValue: parentValue{layer: &parent.Layers[own], at: e.at}, words: e.words}, true
 				}
 			}
@@ -228,7 +229,7 @@ func (a *App) dataFilesWithName() []string {
 // sibling whose entry is in the same list or map of apps.
 func (a *App) seemsPassedOn(own entry) bool {
 	if a.hasPassedValue(own.value) {
-		return true
+		return !a.siblingHasWhole(own)
 	}
 	_, isMap := own.value.(map[string]any)
 	allApps := own.at[:len(own.at)-1]
@@ -240,6 +241,20 @@ func (a *App) seemsPassedOn(own entry) bool {
 			return len(e.at) == len(own.at) && e.at.HasPrefix(allApps) && sibling.hasPassedValue(e.value)
 		}
 		return sibling.Input != nil && slices.ContainsFunc(sibling.entriesIn(a.parent().entries()), isBeside)
+	})
+}
+
+// siblingHasWhole reports whether an entry is a top-level key that a sibling gets too, as when a template passes on all of .Values.
+func (a *App) siblingHasWhole(own entry) bool {
+	if len(own.at) != 1 {
+		return false
+	}
+	return slices.ContainsFunc(a.withSiblings(), func(sibling *App) bool {
+		if sibling.Pair == a.Pair || sibling.Input == nil {
+			return false
+		}
+		_, others := sibling.countPassedValues(own.value)
+		return others == 0 && slices.Contains(tokensOf(sibling.optionsIn(sibling.Pair.After)...), own.at[0].Key)
 	})
 }
 
