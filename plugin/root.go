@@ -99,10 +99,10 @@ func NewCmdRoot(streams cli.Streams, env cli.Env) *cobra.Command {
 	}
 	cli.AddGroup(cmd, "Change an app and check the change, in any Argo CD repository", apps.NewCmdGet(streams, env), apps.NewCmdValues(streams, env, connection),
 		apps.NewCmdSet(streams, env, connection), apps.NewCmdWhy(streams, env), apps.NewCmdEdit(streams, env, connection), apps.NewCmdPatch(streams, env, connection),
-		apps.NewCmdDiff(streams, env, connection), apps.NewCmdRender(streams, env, connection), apps.NewCmdValidate(streams, env),
-		apps.NewCmdHistory(streams, env), apps.NewCmdExplain(streams, env))
+		apps.NewCmdApply(streams, env, connection), apps.NewCmdDiff(streams, env, connection), apps.NewCmdRender(streams, env, connection), apps.NewCmdValidate(streams, env),
+		apps.NewCmdHistory(streams, env), apps.NewCmdUndo(streams, env, connection), apps.NewCmdExplain(streams, env))
 	cli.AddGroup(cmd, "Move Akamai App Platform to git, and operate it", platform.NewCmdMigrate(streams, env, connection),
-		platform.NewCmdStatus(streams, env, connection), apps.NewCmdUndo(streams, env, connection),
+		platform.NewCmdStatus(streams, env, connection),
 		platform.NewCmdRollback(streams, env, connection), platform.NewCmdController(streams, env, connection), platform.NewCmdWebhook(streams),
 		platform.NewCmdReconcile(streams, env, connection), platform.NewCmdSuspend(streams, env, connection),
 		platform.NewCmdResume(streams, env, connection), platform.NewCmdRemove(streams, env, connection),

@@ -5,6 +5,7 @@ package plugin_test
 import (
 	"encoding/json"
 	"errors"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -254,4 +255,26 @@ func hasConstant(t *testing.T, r *platformRepo, report, text string) bool {
 	}
 	lines := strings.Split((&platformRepo{dir: r.charts}).read(t, "charts/"+place[1]), "\n")
 	return strings.Contains(lines[fixture.Must(strconv.Atoi(place[2]))-1], text)
+}
+
+// The unchanged render of every recorded app is nothing to do, also without its comments.
+func TestApplyOnARealPlatform(t *testing.T) {
+	r, run := realPlatform(t)
+	folders := fixture.Must(filepath.Glob(r.path("env/values/*/*")))
+	fixture.Same(t, "whether there are apps", len(folders) > 0, true)
+	file := filepath.Join(t.TempDir(), "objects.yaml")
+	for _, folder := range folders {
+		app := filepath.Base(filepath.Dir(folder)) + "/" + filepath.Base(folder)
+		code, rendered, _ := runMain(t, "render", app, "--repo", r.dir, "--charts", r.charts)
+		if code != plugin.ExitDone || rendered == "" { // Its chart needs the network, or has no objects.
+			t.Logf("%s is left out", app)
+			continue
+		}
+		for _, text := range []string{rendered, regexp.MustCompile(`(?m)^# Base: .*\n`).ReplaceAllString(rendered, "")} {
+			r.write(t, file, text)
+			if out := run(plugin.ExitDone, "apply", "-f", file, "--app", app); !strings.Contains(out, "Nothing to do.") {
+				t.Errorf("%s would change:\n%.2000s", app, out)
+			}
+		}
+	}
 }

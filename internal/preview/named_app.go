@@ -137,7 +137,7 @@ func (a *Apps) errOfRevision(text string) error {
 	return graph.ErrNoneNamed(text, a.Pairs)
 }
 
-// At finds the apps of a commit, or of a tree. They share the processes of a, so they are not closed themselves.
+// At finds the apps of a commit. They share the processes of a, so they are not closed themselves.
 func (a *Apps) At(ctx context.Context, commit string) (*Apps, error) {
 	repo, err := a.repo.At(ctx, commit)
 	if err != nil {

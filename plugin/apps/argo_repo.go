@@ -37,13 +37,18 @@ func (a *argoFlags) addPreview(f cli.Flags) {
 		f.Mark(cli.Rare, "repo-map")
 	}
 	if f.Lookup("filename") == nil {
-		f.StringSliceVarP(&a.filenames, "filename", "f", nil, "outside App Platform, a recording, or Applications that are not in git")
-		a.target.AddTarget(f)
-		a.target.AddArgoVersion(f)
-		f.Lookup("kube-version").Usage = "outside App Platform, the Kubernetes version to render for (default: " + move.BuiltInKubernetes + ")"
-		f.Lookup("api-versions").Usage = "outside App Platform, API versions to render for, besides Helm's own"
-		f.Mark(cli.Rare, "filename")
+		a.addApplications(f, "filename", "f")
 	}
+}
+
+// addApplications adds the flag for the Applications that git lacks, and those for the facts of their cluster.
+func (a *argoFlags) addApplications(f cli.Flags, name, shorthand string) {
+	f.StringSliceVarP(&a.filenames, name, shorthand, nil, "outside App Platform, a recording, or Applications that are not in git")
+	a.target.AddTarget(f)
+	a.target.AddArgoVersion(f)
+	f.Lookup("kube-version").Usage = "outside App Platform, the Kubernetes version to render for (default: " + move.BuiltInKubernetes + ")"
+	f.Lookup("api-versions").Usage = "outside App Platform, API versions to render for, besides Helm's own"
+	f.Mark(cli.Rare, name)
 }
 
 // addArgoFlags adds --app and the flags of the preview.

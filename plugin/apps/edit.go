@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -24,7 +25,9 @@ type editOptions struct {
 	name string
 	// kindWord is the first argument if the user has typed the kind and the name as two words.
 	kindWord string
-	key      treediff.Path
+	// further holds the other objects if the user has named several.
+	further []string
+	key     treediff.Path
 	// opened is the text that the editor starts with.
 	opened *appedit.Draft
 }
@@ -33,17 +36,17 @@ type editOptions struct {
 func NewCmdEdit(streams cli.Streams, env cli.Env, connection *cli.Connection) *cobra.Command {
 	o := &editOptions{Command: cli.NewCommand(streams, env, connection), apply: true, asksToPush: true}
 	f := o.Define(o.run, &cobra.Command{
-		Use: `edit KIND/NAME [-m REASON] [--push [--wait]]
+		Use: `edit KIND/NAME... [-m REASON] [--push [--wait]]
   kubectl apl edit APP [--path PATH] [-m REASON] [--push [--wait]]`,
 		Short: "Edit an object, an app's overrides or one value in your editor",
-		Long: `Opens a rendered object, the app's custom file, or with --path one value, in
+		Long: `Opens rendered objects, the app's custom file, or with --path one value, in
 KUBE_EDITOR or EDITOR. Checks, previews and commits what you save.`,
 		Example: `  # Edit an object; the keys that reach its fields become overrides
   kubectl apl edit deployment/wiki
 
   # Edit a list, which then follows the platform
   kubectl apl edit wiki --path env -m 'Log more' --push`,
-		Args:              objectArgs("APP"),
+		Args:              editArgs,
 		ValidArgsFunction: o.completeOneTarget(o.completeApp(cli.CompleteApps(cli.RepoApps(&o.Repo.Dir)).App)),
 	})
 	f.StringVar(&o.path, "path", "", "edit only `PATH`: a.b, env[name=A], a[\"b.c\"]")
@@ -57,9 +60,26 @@ KUBE_EDITOR or EDITOR. Checks, previews and commits what you save.`,
 	return o.Cmd
 }
 
+// editArgs accepts what objectArgs does, or several objects as KIND/NAME.
+func editArgs(cmd *cobra.Command, args []string) error {
+	if areSeveralObjects(args) {
+		return nil
+	}
+	return objectArgs("APP")(cmd, args)
+}
+
+func areSeveralObjects(args []string) bool {
+	return len(args) > 1 && !slices.ContainsFunc(args, func(arg string) bool { return !strings.Contains(arg, "/") })
+}
+
 func (o *editOptions) run(ctx context.Context, args []string) (err error) {
 	o.name = strings.Join(args, "/")
-	if len(args) > 1 {
+	switch {
+	case areSeveralObjects(args) && o.path != "":
+		return errors.New("--path edits a value of one app; name only that")
+	case areSeveralObjects(args):
+		o.name, o.further = args[0], args[1:]
+	case len(args) > 1:
 		o.kindWord = args[0]
 	}
 	o.identity = fmt.Sprint("edit", args, o.path) + strings.Join(o.argo.apps, " ") // lets a rerun recognize its own unfinished edit
@@ -104,6 +124,8 @@ func (o *editOptions) instructions() string {
 	opened := o.opened
 	isOnlyNull := bytes.Count(opened.Text, []byte("\n")) == 1 && bytes.HasSuffix(opened.Text, []byte(": null\n"))
 	switch {
+	case o.further != nil:
+		return fmt.Sprintf("%s, of %s. Your changes make one commit.\n%s", opened.Object, strings.Join(opened.Names, ", "), howToEnd)
 	case len(opened.Names) > 1:
 		const format = "%s as the app %s renders it. Your changes are also made in %s.\n%s"
 		return fmt.Sprintf(format, opened.Object, opened.Names[0], strings.Join(opened.Names[1:], ", "), howToEnd)
@@ -191,7 +213,7 @@ const linesStartBelow = "\nLine numbers count from the next line."
 func (o *editOptions) checkDraft(ctx context.Context, d *draft) (*appedit.Edits, error) {
 	o.Streams.Busy(ctx, "checking the edit")
 	o.clone = nil // Drop the cached clone: the branch may have moved while the editor was open.
-	repo, err := o.openToRender(ctx, o.forEdit(), o.name)
+	repo, err := o.openToRender(ctx, o.forEdit(), append([]string{o.name}, o.further...)...)
 	if err != nil {
 		return nil, err
 	}

@@ -33,10 +33,12 @@ func (o *editOptions) readDraft(ctx context.Context) (*appedit.Draft, error) {
 	}
 	defer repo.Close()
 	switch {
+	case o.further != nil:
+		return objects.DraftObjects(ctx, repo, namespace, append([]string{o.name}, o.further...))
 	case repo.IsApp(o.name):
 		return appedit.DraftValues(ctx, repo, o.name, o.key)
 	case isObject:
-		return objects.DraftObject(ctx, repo, namespace, o.name)
+		return objects.DraftObjects(ctx, repo, namespace, []string{o.name})
 	}
 	return appedit.DraftValues(ctx, repo, apps[0], o.key)
 }
@@ -45,7 +47,7 @@ func (o *editOptions) readDraft(ctx context.Context) (*appedit.Draft, error) {
 func (o *editOptions) mayNameObject(ctx context.Context) (bool, error) {
 	editsValue := len(o.key) > 0 // With --path, the command edits a value of the object's app.
 	// Only in a values repo does the name of an app look like KIND/NAME.
-	if o.IsArgoRepo(ctx) {
+	if o.IsArgoRepo(ctx) || o.further != nil {
 		return !editsValue, nil
 	}
 	tree, err := cli.OpenTree(o.Repo.Dir)

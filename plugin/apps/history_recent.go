@@ -2,6 +2,8 @@ package apps
 
 import (
 	"context"
+	"errors"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
@@ -43,7 +45,27 @@ func (o *historyOptions) readRecent(ctx context.Context, limit int, found func(*
 		request.MaxEffects = report.Few
 	}
 	recent := releases.NewRecent(ctx, past.Clone)
-	return recent, recent.Read(ctx, request, found)
+	if err := recent.Read(ctx, request, found); err != nil {
+		return nil, err
+	}
+	return recent, o.findWayBackFromRemoval(ctx, past, recent)
+}
+
+// findWayBackFromRemoval sets the git revert of the last commit if that removes an app, which then has no history of its own.
+func (o *historyOptions) findWayBackFromRemoval(ctx context.Context, past pastApps, recent *releases.Recent) error {
+	removesApp := func(effect releases.AppEffect) bool { return effect.IsRemoved }
+	if len(recent.Entries) == 0 || recent.Behind != nil || !slices.ContainsFunc(recent.Entries[0].Effects, removesApp) {
+		return nil
+	}
+	undo, err := releases.FindUndo(ctx, past.Request, releases.Selection{OnlyAddOns: o.ArgoRoot == ""})
+	if errors.As(err, new(releases.NotLastError)) {
+		return nil
+	}
+	if err != nil || undo == nil || undo.Commit.ID != recent.Entries[0].ID {
+		return err
+	}
+	recent.Undo, recent.UndoNote, err = o.revertOf(ctx, undo)
+	return err
 }
 
 // listRecentOfPlatform lists the latest commits of all apps of a values repo, with its add-ons.

@@ -3,6 +3,7 @@ package apps
 import (
 	"context"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
@@ -56,25 +57,39 @@ func (o *historyOptions) findWayBack(ctx context.Context, h *releases.History) (
 		return nil
 	}
 	o.Streams.Busy(ctx, "trying the way back")
-	if h.Last.Apps[0].Obstacle == "" && o.canUndo(ctx, h.Last) {
-		h.Undo = history.UndoCommand(h.Last.Commit.ID, h.Last.Names()).With("--write")
-		return nil
+	undone, isTried := o.tryUndo(ctx, h.Last)
+	if !isTried || undone.NeedsRevert() {
+		h.GoBack = ""
+		h.Undo, h.UndoNote, err = o.revertOf(ctx, h.Last)
+		return err
 	}
-	h.GoBack = ""
-	h.Undo, h.UndoNote, err = o.revertOf(ctx, h.Last)
-	return err
+	h.Undo = history.UndoCommand(h.Last.Commit.ID, h.Last.Names())
+	switch d := o.Decide(undone.Brought()); {
+	case undone.Refused(), d.Answer == decision.Refuse:
+		h.Undo, h.GoBack = "", ""
+		h.UndoNote = "The last change cannot be taken back as it is, and undo says why."
+	case d.Answer == decision.Ask:
+		h.GoBack = ""
+		h.UndoNote = "That only shows the undo, which needs a consent: " + d.Causes[0].Message + "."
+	default:
+		h.Undo = h.Undo.With("--write")
+	}
+	return nil
 }
 
-// canUndo reports whether an edit takes a change back. That edit may still need a consent.
-func (o *historyOptions) canUndo(ctx context.Context, undo *releases.Undo) bool {
+// tryUndo checks the edit that takes a change back, and reports whether it could.
+func (o *historyOptions) tryUndo(ctx context.Context, undo *releases.Undo) (objects.Undone, bool) {
+	if undo.Apps[0].Obstacle != "" {
+		return objects.Undone{}, false
+	}
 	repo, err := o.withoutWarnings().openToRender(ctx, purpose{}, undo.Names()...)
 	if err != nil {
-		return false
+		return objects.Undone{}, false
 	}
 	defer repo.Close()
 	request := objects.UndoRequest{Undo: undo}
 	request.Helm = repo.Helm
 	request.Write.DryRun = true
 	undone, err := objects.Undo(ctx, repo, request)
-	return err == nil && !undone.NeedsRevert()
+	return undone, err == nil
 }

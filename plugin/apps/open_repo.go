@@ -121,7 +121,7 @@ func (o *repoOptions) newRepo(tree *repotree.Tree, apps appedit.Source) (appedit
 }
 
 func (o *repoOptions) openPlatformApps(ctx context.Context, tree *repotree.Tree, p purpose) (repo appedit.Repo, apps []string, err error) {
-	if err := o.RefuseArgoFlags("filename", "kube-version", "api-versions"); err != nil {
+	if err := o.RefuseArgoFlags(o.FlagOfApplications(), "kube-version", "api-versions"); err != nil {
 		return repo, nil, err
 	}
 	files, err := tree.Repo(ctx)

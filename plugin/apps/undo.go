@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -187,12 +186,8 @@ func (o *undoOptions) confirm(ctx context.Context, undo *history.Undo) error {
 
 // warnOfOverwriting adds a warning to the edits if the undo also takes back later changes of the same keys.
 func warnOfOverwriting(edits *appedit.Edits, undo *history.Undo) {
-	changing := slices.IndexFunc(edits.Apps, func(a *appedit.EditResult) bool { return a.Changes })
-	if undo.Overwritten == nil || changing < 0 {
-		return
+	if undo.Overwritten != nil {
+		message := "this also undoes later changes of " + phrase.List(undo.Overwritten, report.Few)
+		edits.Warn(finding.Finding{Rule: "undo-overwrites", Severity: finding.Warning, Message: message})
 	}
-	change := edits.Apps[changing].Change
-	change.Findings = append(change.Findings, finding.Finding{
-		Rule: "undo-overwrites", Severity: finding.Warning, Message: "this also undoes later changes of " + phrase.List(undo.Overwritten, report.Few),
-	})
 }

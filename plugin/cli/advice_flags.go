@@ -178,5 +178,9 @@ func (c *Command) rootFlags() []string {
 	if c.ArgoRoot == "" {
 		return typedFlags(c.Cmd.Flags(), ArgoVersionFlag)
 	}
-	return typedFlags(c.Cmd.Flags(), "filename", "repo-map", "kube-version", "api-versions", ArgoVersionFlag)
+	var applications []string
+	for _, word := range typedFlags(c.Cmd.Flags(), c.FlagOfApplications()) {
+		applications = append(applications, strings.Replace(word, c.FlagOfApplications(), "filename", 1))
+	}
+	return append(applications, typedFlags(c.Cmd.Flags(), "repo-map", "kube-version", "api-versions", ArgoVersionFlag)...)
 }

@@ -15,7 +15,7 @@ import (
 
 // fileFlags returns the flags whose value is a file or a folder.
 func fileFlags() []string {
-	return []string{"backup", "certificate-authority", "client-certificate", "client-key", "crds", "defaults", "filename", "kubeconfig", "releases"}
+	return []string{ApplicationsFlag, "backup", "certificate-authority", "client-certificate", "client-key", "crds", "defaults", "filename", "kubeconfig", "releases"}
 }
 
 // CompleteFlags registers a completion for every flag that lacks one, in cmd and its subcommands. Otherwise shells

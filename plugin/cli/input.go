@@ -64,7 +64,7 @@ func manifestFiles(flag, name string) ([]string, error) {
 	}
 	var files []string
 	for _, e := range entries {
-		if !e.IsDir() && slices.Contains([]string{".yaml", ".yml", ".json"}, strings.ToLower(filepath.Ext(e.Name()))) {
+		if !e.IsDir() && IsManifestFile(e.Name()) {
 			files = append(files, filepath.Join(name, e.Name()))
 		}
 	}
@@ -133,4 +133,20 @@ func EachInput(ctx context.Context, flag string, names []string, stdin io.Reader
 		}
 	}
 	return nil
+}
+
+// IsManifestFile reports whether a file in a folder of -f is read, as in kubectl.
+func IsManifestFile(name string) bool {
+	return slices.Contains([]string{".yaml", ".yml", ".json"}, strings.ToLower(filepath.Ext(name)))
+}
+
+// ApplicationsFlag takes the place of -f in a command whose -f has other objects than Applications.
+const ApplicationsFlag = "applications"
+
+// FlagOfApplications returns the name of the flag with which the command reads Applications.
+func (c *Command) FlagOfApplications() string {
+	if c.Cmd.Flags().Lookup(ApplicationsFlag) != nil {
+		return ApplicationsFlag
+	}
+	return "filename"
 }

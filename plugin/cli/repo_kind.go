@@ -38,7 +38,7 @@ func (c *Command) FindArgoRepoWith(ctx context.Context, mayLackApplications bool
 	}
 	root = filepath.FromSlash(root)
 	// For a command of the platform, -f has the live Applications instead.
-	hasOutsideRoots := c.Has("filename") && mayLackApplications
+	hasOutsideRoots := c.Has(c.FlagOfApplications()) && mayLackApplications
 	if hasOutsideRoots && !IsValuesRepo(root) {
 		return root
 	}

@@ -53,3 +53,10 @@ func (e *EditResult) changes(key values.Path) bool {
 	}
 	return values.Differs(before.Values, after.Values, key)
 }
+
+// Warn adds a warning to the first app whose files change, if there is one.
+func (e *Edits) Warn(warning finding.Finding) {
+	if i := slices.IndexFunc(e.Apps, func(a *EditResult) bool { return a.Changes }); i >= 0 {
+		e.Apps[i].Change.Findings = append(e.Apps[i].Change.Findings, warning)
+	}
+}

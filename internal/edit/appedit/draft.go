@@ -20,8 +20,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
-// savedName is what messages call the text that the user has saved.
-const savedName = "the text"
+// SavedName is what messages call the text that the user has saved in the editor.
+const SavedName = "the text"
 
 // ErrOutdatedDraft is returned by Draft.Check if the files no longer give the text that the editor has shown.
 var ErrOutdatedDraft = errors.New("the values have changed while you edited them, and nothing was written; run the command again")
@@ -153,9 +153,9 @@ var conflictMarker = regexp.MustCompile(`(?m)^(<{7}|>{7}) `)
 func parseSavedValue(major helmversion.Major, path treediff.Path, text []byte) (any, error) {
 	if marker := conflictMarker.FindIndex(text); marker != nil {
 		line := bytes.Count(text[:marker[0]], []byte("\n")) + 1
-		return nil, fmt.Errorf("%s:%d: a conflict is left; keep the right lines, and remove the markers", savedName, line)
+		return nil, fmt.Errorf("%s:%d: a conflict is left; keep the right lines, and remove the markers", SavedName, line)
 	}
-	saved, err := ParseSaved(valuesinput.For(major).Parse, text)
+	saved, err := ParseSaved(valuesinput.For(major).Parse, SavedName, text)
 	if err != nil {
 		return nil, err
 	}
@@ -166,15 +166,15 @@ func parseSavedValue(major helmversion.Major, path treediff.Path, text []byte) (
 	return value, nil
 }
 
-// ParseSaved parses a text that the user has saved in the editor. A mistake that Helm accepts, such as a duplicate key, is an
+// ParseSaved parses a text that the user has saved. A mistake that Helm accepts, such as a duplicate key, is an
 // error here, because the saved text is not kept, so nothing would show what was lost.
-func ParseSaved(parse func(name string, text []byte) (*values.Document, error), text []byte) (*values.Document, error) {
-	saved, err := parse(savedName, text)
+func ParseSaved(parse func(name string, text []byte) (*values.Document, error), name string, text []byte) (*values.Document, error) {
+	saved, err := parse(name, text)
 	if err != nil {
 		return nil, err
 	}
 	if len(saved.Warnings) > 0 {
-		return nil, fmt.Errorf("%s:%d: %s", savedName, saved.Warnings[0].Line, saved.Warnings[0].Message)
+		return nil, fmt.Errorf("%s:%d: %s", name, saved.Warnings[0].Line, saved.Warnings[0].Message)
 	}
 	return saved, nil
 }

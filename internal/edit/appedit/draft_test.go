@@ -104,7 +104,7 @@ func TestDraftOfAFollowedList(t *testing.T) {
 
 func openDraft(t *testing.T, repo appedit.Repo, object, path string) (*appedit.Draft, error) {
 	if object != "" {
-		return objects.DraftObject(t.Context(), repo, "", object)
+		return objects.DraftObjects(t.Context(), repo, "", []string{object})
 	}
 	return appedit.DraftValues(t.Context(), repo, "web", fixture.Must(itempath.Parse(path)))
 }

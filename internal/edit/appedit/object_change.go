@@ -32,6 +32,8 @@ type ObjectChange struct {
 	RegistriesInUse []string `json:"registriesInUse,omitempty"`
 	// OnlyMoved is true if all apps of a values repo were asked for. An app that is still inline has no files to edit.
 	OnlyMoved bool `json:"onlyMoved,omitempty"`
+	// IsWhole is true for a command that changes all its objects or none, and so has no --keep-going.
+	IsWhole bool `json:"-"`
 	// Commands make the same edit by its keys.
 	Commands []finding.Advice `json:"commands,omitempty"`
 	// Settings names the platform's own settings for the same purpose.

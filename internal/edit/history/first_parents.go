@@ -125,7 +125,7 @@ func (r *Repo) Behind(ctx context.Context, paths ...string) *Behind {
 // ErrConflict means that git revert would stop at a conflict.
 var ErrConflict = errors.New("git revert would stop at a conflict with later commits")
 
-// Reverted returns the ID of the tree that git revert of a commit would give HEAD. It leaves only unreferenced objects in the clone.
+// Reverted returns a commit like the one that git revert of a commit would add to HEAD. It leaves only unreferenced objects in the clone.
 func (r *Repo) Reverted(ctx context.Context, s Step) (string, error) {
 	git := r.git.WithConfig("user.name=kubectl-apl", "user.email=kubectl-apl@invalid")
 	inverse, err := git.Line(ctx, "commit-tree", "--no-gpg-sign", "-m", "Revert", "-p", s.ID, s.Parent+"^{tree}")
@@ -136,5 +136,8 @@ func (r *Repo) Reverted(ctx context.Context, s Step) (string, error) {
 	if gitcmd.ExitCode(err) == 1 {
 		return "", ErrConflict
 	}
-	return strings.TrimSpace(tree), err
+	if err != nil {
+		return "", err
+	}
+	return git.Line(ctx, "commit-tree", "--no-gpg-sign", "-m", "Revert", "-p", "HEAD", strings.TrimSpace(tree))
 }

@@ -2,6 +2,7 @@ package objects
 
 import (
 	"context"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
@@ -28,7 +29,7 @@ func askedBy(evaluate func(context.Context, appedit.Repo) (evaluation, error)) a
 		for _, missed := range e.missed {
 			asked[missed.App] = "missed"
 		}
-		for _, w := range e.wanted {
+		for _, w := range slices.DeleteFunc(e.wanted, wantedObject.standsForApp) {
 			name := w.Name() + " in " + w.app.Name
 			asked[name] += w.refusal.String()
 			for _, change := range w.want.Fields() {

@@ -22,6 +22,8 @@ type changeRequest struct {
 	missed []appedit.MissedField
 	// keepGoing changes the other objects if some cannot be changed.
 	keepGoing bool
+	// isWhole is true if the command has no such option.
+	isWhole bool
 	// others holds edits of keys in further apps, which go into the same check and commit.
 	others []appedit.AppEdit
 }
@@ -47,6 +49,7 @@ func changeApps(ctx context.Context, repo appedit.Repo, apps []*appChange, reque
 			continue
 		}
 		edits.Objects = describeChange(apps, edits, request.missed)
+		edits.Objects.IsWhole = request.isWhole
 		return edits, nil
 	}
 }

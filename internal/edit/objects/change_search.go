@@ -51,7 +51,10 @@ func searchApps(ctx context.Context, wanted []wantedObject) ([]*appChange, error
 	byApp := map[*renderedApp][]wantedObject{}
 	scope := scopeOf(wanted)
 	for _, w := range wanted {
-		w = w.withBuiltNames(ctx).ofChart(ctx, scope)
+		w = w.withBuiltNames(ctx)
+		if !w.isNew && !w.standsForApp() {
+			w = w.ofChart(ctx, scope)
+		}
 		if byApp[w.app] == nil {
 			apps = append(apps, &appChange{renderedApp: w.app})
 		}
@@ -77,6 +80,17 @@ func searchApps(ctx context.Context, wanted []wantedObject) ([]*appChange, error
 // has its fields already is also passed to the search, so that no edit takes those fields away.
 func (a *appChange) search(ctx context.Context, wanted []wantedObject, shared *sharedFiles) error {
 	defer a.input.Engine.Parsed.Clear()
+	added := group.Where(wanted, func(w wantedObject) bool { return w.isNew })
+	if existing := group.Where(wanted, func(w wantedObject) bool { return !w.isNew && !w.standsForApp() }); len(existing) > 0 {
+		if err := a.searchFields(ctx, existing, shared); err != nil {
+			return err
+		}
+	}
+	return a.add(ctx, added, shared)
+}
+
+// searchFields is the part of search for the objects that the app has.
+func (a *appChange) searchFields(ctx context.Context, wanted []wantedObject, shared *sharedFiles) error {
 	if a.Chart == nil {
 		if err := linesearch.CheckSize(wantsOf(wanted)); err != nil {
 			return fmt.Errorf("%s: %w", a.Name, err)

@@ -5,8 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
@@ -16,48 +18,121 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// DraftObject returns the draft of a rendered object, with masks for secrets and random fields. The name is a KIND/NAME or
-// a pod's, and the namespace can be "". If --app has selected several apps, the draft has the object of the first, and the
+// DraftObjects returns the draft of some rendered objects, with masks for secrets and random fields. Each name is a KIND/NAME or
+// a pod's, and the namespace can be "". If --app has selected several apps, the draft has each object of the first, and the
 // others get the same changes.
-func DraftObject(ctx context.Context, repo appedit.Repo, namespace, name string) (*appedit.Draft, error) {
-	opened, err := findObjectsToEdit(ctx, repo, namespace, name)
+func DraftObjects(ctx context.Context, repo appedit.Repo, namespace string, names []string) (*appedit.Draft, error) {
+	opened, err := findDrafted(ctx, repo, namespace, names)
 	if err != nil {
 		return nil, err
 	}
-	text, err := opened[0].text(ctx)
-	if err != nil {
-		return nil, err
+	draft := &appedit.Draft{}
+	var shown []map[string]any
+	var titles, texts []string
+	for _, copies := range opened {
+		text, err := copies[0].text(ctx)
+		if err != nil {
+			return nil, err
+		}
+		parsed, err := values.Parse("", text)
+		if err != nil {
+			return nil, err
+		}
+		if slices.ContainsFunc(shown, func(other map[string]any) bool { return isSameObject(other, parsed.Values) }) {
+			return nil, fmt.Errorf("two apps have a %s; edit one at a time, or name both with --app", copies[0].Name())
+		}
+		shown = append(shown, parsed.Values)
+		titles = append(titles, copies[0].Name())
+		texts = append(texts, string(text))
+		draft.Files = append(draft.Files, copies[0].app.UserFiles()...)
+		for _, t := range copies {
+			draft.Names = append(draft.Names, t.app.Name)
+		}
 	}
-	check := func(ctx context.Context, repo appedit.Repo, saved []byte, request appedit.EditRequest) (*appedit.Edits, error) {
+	draft.Names = group.Once(draft.Names)
+	draft.Object = strings.Join(titles, ", ")
+	draft.Text = []byte(strings.Join(texts, "---\n"))
+	draft.Check = func(ctx context.Context, repo appedit.Repo, saved []byte, request appedit.EditRequest) (*appedit.Edits, error) {
 		quiet := repo
 		quiet.Deps.Warn = func(string, ...any) {} // The first search has printed the same warnings.
-		current, err := findObjectsToEdit(ctx, quiet, namespace, name)
+		current, err := findDrafted(ctx, quiet, namespace, names)
 		if err != nil {
 			return nil, err
 		}
-		if len(current) != len(opened) || !values.Equal(current[0].Object.Tree, opened[0].Object.Tree) {
+		isSame := func(a, b []Target) bool { return len(a) == len(b) && values.Equal(a[0].Object.Tree, b[0].Object.Tree) }
+		if !slices.EqualFunc(current, opened, isSame) {
 			return nil, appedit.ErrOutdatedDraft
 		}
-		first, err := current[0].wantedAs(text, saved)
+		wanted, err := wantedInDraft(current, shown, saved)
 		if err != nil {
 			return nil, err
 		}
-		wanted := []wantedObject{first}
-		for _, other := range current[1:] {
-			wanted = append(wanted, other.changedLike(first))
-		}
-		return changeObjects(ctx, repo, wanted, changeRequest{EditRequest: request})
-	}
-	draft := &appedit.Draft{Files: opened[0].app.UserFiles(), Object: opened[0].Name(), Text: text, Check: check}
-	for _, t := range opened {
-		draft.Names = append(draft.Names, t.app.Name)
+		return changeObjects(ctx, repo, wanted, changeRequest{EditRequest: request, isWhole: true})
 	}
 	return draft, nil
 }
 
-// findObjectsToEdit is like findObjects, but returns an error for an object whose source is never edited.
-func findObjectsToEdit(ctx context.Context, repo appedit.Repo, namespace, name string) ([]Target, error) {
-	targets, err := findObjects(ctx, repo, namespace, name)
+// findDrafted returns the copies of each named object, one for each app that the user means.
+func findDrafted(ctx context.Context, repo appedit.Repo, namespace string, names []string) (drafted [][]Target, _ error) {
+	f := newFinder(repo, namespace)
+	for _, name := range names {
+		copies, err := f.objectsToEdit(ctx, name)
+		if err != nil {
+			return nil, err
+		}
+		isNamedTwice := func(other []Target) bool {
+			return other[0].app == copies[0].app && other[0].Object.ID == copies[0].Object.ID
+		}
+		if !slices.ContainsFunc(drafted, isNamedTwice) {
+			drafted = append(drafted, copies)
+		}
+	}
+	return drafted, nil
+}
+
+// wantedInDraft returns the objects of a saved text. shown holds what the editor has shown of each drafted object. One that the
+// user has deleted from the text stays as it is.
+func wantedInDraft(drafted [][]Target, shown []map[string]any, text []byte) (wanted []wantedObject, _ error) {
+	isSaved := map[int]bool{}
+	for _, d := range splitDocuments(appedit.SavedName, text) {
+		copies, err := withLinesOfFile(d, func(saved *values.Document) ([]wantedObject, error) {
+			i := slices.IndexFunc(shown, func(other map[string]any) bool { return isSameObject(other, saved.Values) })
+			if i < 0 || isSaved[i] {
+				return nil, errOtherObject(len(isSaved) > 0)
+			}
+			first, err := drafted[i][0].wantedAs(shown[i], saved)
+			if err != nil {
+				return nil, err
+			}
+			isSaved[i] = true
+			copies := []wantedObject{first}
+			for _, other := range drafted[i][1:] {
+				copies = append(copies, other.changedLike(first))
+			}
+			return copies, nil
+		})
+		if err != nil {
+			return nil, err
+		}
+		wanted = append(wanted, copies...)
+	}
+	if wanted == nil {
+		return nil, errOtherObject(false)
+	}
+	return wanted, nil
+}
+
+// errOtherObject returns the error for a saved object that the editor has not shown, or that the text has twice.
+func errOtherObject(followsAnother bool) error {
+	if followsAnother {
+		return finding.Errorf("the text has an object that it did not have; remove it, and add it with %s", finding.Command("kubectl apl apply", "-f", "FILE"))
+	}
+	return errors.New("apiVersion, kind, name and namespace say which object this is; change them back")
+}
+
+// objectsToEdit is like inEachApp, but returns an error for an object whose source is never edited.
+func (f *finder) objectsToEdit(ctx context.Context, name string) ([]Target, error) {
+	targets, err := f.inEachApp(ctx, name)
 	if err != nil {
 		return nil, err
 	}
@@ -128,44 +203,32 @@ func (t Target) text(ctx context.Context) ([]byte, error) {
 	return []byte(text + "\n"), err
 }
 
-// wantedAs returns the target object as the user wants it, from the text that the editor showed and the text that the user
+// wantedAs returns the target object as the user wants it, from the object that the user was shown and the text that the user
 // saved. A mask that the user left in the text stands for the field's real value.
-func (t Target) wantedAs(shownText, savedText []byte) (wantedObject, error) {
-	shown, err := values.Parse("", shownText)
+func (t Target) wantedAs(shown map[string]any, saved *values.Document) (wantedObject, error) {
+	object, err := withQuotes(saved, shown)
 	if err != nil {
 		return wantedObject{}, err
 	}
-	saved, err := parseSavedObject(savedText, shown.Values)
-	if err != nil {
-		return wantedObject{}, err
+	for _, key := range []string{"name", "namespace"} { // These can be spelled in another way, as without a hash.
+		field := values.PathOf("metadata", key)
+		object = values.Without(object, field)
+		if value, isSet := values.Lookup(shown, field); isSet {
+			object = values.With(object, field, value)
+		}
 	}
 	masks := &unmasker{}
-	after, err := masks.fields(nil, saved, shown.Values, t.Object.Tree)
+	after, err := masks.fields(nil, object, shown, t.Object.Tree)
 	if err != nil {
-		return wantedObject{}, err
+		return wantedObject{}, fmt.Errorf("%s: %w", t.Name(), err)
 	}
-	want := t.wantAs(after)
-	want.Shown = shown.Values
-	want.IsExact = true
-	if changed := len(want.Fields()); changed > keysearch.MaxFields {
-		return wantedObject{}, fmt.Errorf("the text changes %d fields; change at most %d at once", changed, keysearch.MaxFields)
+	wanted := t.wantedExactly(after)
+	wanted.want.Shown = shown
+	wanted.replaced = masks.replaced
+	if changed := len(wanted.want.Fields()); changed > keysearch.MaxFields {
+		return wantedObject{}, fmt.Errorf("the text changes %d fields of %s; change at most %d at once", changed, t.Name(), keysearch.MaxFields)
 	}
-	return wantedObject{Target: t, want: want, replaced: masks.replaced}, nil
-}
-
-// parseSavedObject parses a saved text, which must have the object that the editor has shown, and no other.
-func parseSavedObject(text []byte, shown map[string]any) (map[string]any, error) {
-	saved, err := appedit.ParseSaved(values.Parse, text)
-	if err != nil {
-		return nil, err
-	}
-	if saved.MoreDocuments {
-		return nil, errors.New("the text has more than one object; remove the others")
-	}
-	if !isSameObject(shown, saved.Values) {
-		return nil, errors.New("apiVersion, kind, name and namespace say which object this is; change them back")
-	}
-	return withQuotes(saved, shown)
+	return wanted, nil
 }
 
 // isSameObject reports whether two versions of an object have the same apiVersion, kind, name and namespace.

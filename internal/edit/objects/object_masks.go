@@ -82,15 +82,20 @@ func (r *renderedApp) shown(ctx context.Context, o manifest.Object) (map[string]
 
 // export returns an object as kubectl apl render prints it, and reports whether that command has it.
 func (r *renderedApp) export(ctx context.Context, id manifest.ID) (output.Document, bool) {
-	if _, isKnown := r.exported[id]; !isKnown {
-		r.exportAll(ctx, []manifest.ID{id})
-	}
+	r.exportAll(ctx, []manifest.ID{id})
 	document, isExported := r.exported[id]
 	return document, isExported
 }
 
 // exportAll fills the cache of export for some objects. That costs about as much as for one.
 func (r *renderedApp) exportAll(ctx context.Context, ids []manifest.ID) {
+	lacks := func(id manifest.ID) bool {
+		_, isKnown := r.exported[id]
+		return !isKnown
+	}
+	if !slices.ContainsFunc(ids, lacks) {
+		return
+	}
 	r.exported = map[manifest.ID]output.Document{}
 	apps, _ := r.repo.Export(ctx, r.repo, r.App, ids) // After an error, there are none.
 	for _, a := range apps {

@@ -54,7 +54,7 @@ func Patch(ctx context.Context, repo appedit.Repo, request PatchRequest) (*apped
 
 // evaluate applies the patch to the object of each app that the user means.
 func (r PatchRequest) evaluate(ctx context.Context, repo appedit.Repo) (e evaluation, err error) {
-	e.targets, err = findObjectsToEdit(ctx, repo, r.Namespace, r.Object)
+	e.targets, err = newFinder(repo, r.Namespace).objectsToEdit(ctx, r.Object)
 	if err != nil {
 		return e, err
 	}

@@ -123,6 +123,21 @@ func (f *finder) render(ctx context.Context, refs []appedit.Ref) error {
 	})
 }
 
+// sourcesOf renders the sources of one Application, and returns an error if one does not render.
+func (f *finder) sourcesOf(ctx context.Context, refs []appedit.Ref) (sources []*renderedApp, _ error) {
+	if err := f.render(ctx, refs); err != nil {
+		return nil, err
+	}
+	for _, ref := range refs {
+		if err := f.apps[ref].err; err != nil {
+			return nil, err
+		}
+		f.printWarnings(ref)
+		sources = append(sources, f.apps[ref].rendered)
+	}
+	return sources, nil
+}
+
 // objects returns the objects of some rendered apps that are in the namespace, and whose kind passes a test.
 func (f *finder) objects(refs []appedit.Ref, isWanted func(manifest.ID) bool) (targets []Target) {
 	for _, ref := range refs {

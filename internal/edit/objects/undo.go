@@ -162,41 +162,33 @@ func (f *finder) undoing(ctx context.Context, change releases.AppChange) (a undo
 	if err != nil {
 		return a, "the app is gone, or has another name now"
 	}
-	if err := f.render(ctx, refs); err != nil {
+	a.name = change.App
+	a.sources, err = f.sourcesOf(ctx, refs)
+	if err != nil {
 		return a, err.Error()
 	}
-	a.name = change.App
-	for _, ref := range refs {
-		if err := f.apps[ref].err; err != nil {
-			return a, err.Error()
-		}
-		f.printWarnings(ref)
-		a.sources = append(a.sources, f.apps[ref].rendered)
-		a.today = append(a.today, f.apps[ref].rendered.output.Texts...)
+	for _, source := range a.sources {
+		a.today = append(a.today, source.output.Texts...)
 	}
 	a.Inverse = change.InverseOn(a.today)
 	return a, ""
 }
 
-// wantedObjects returns the objects to change. If there are none, it returns one that stays as it is, so that an earlier commit of
-// the app is still pushed.
+// wantedObjects returns the objects to change.
 func (a undoing) wantedObjects() (wanted []wantedObject) {
-	trees := map[manifest.ID]releases.Wanted{}
+	if len(a.Wanted) == 0 {
+		return asTheyAre(a.sources)
+	}
+	trees, isWantedKind := map[manifest.ID]releases.Wanted{}, map[string]bool{}
 	for _, w := range a.Wanted {
 		trees[w.ID] = w
+		isWantedKind[w.ID.Kind] = true
 	}
-	var targets []Target
 	for _, source := range a.sources {
-		targets = append(targets, source.objects(func(id manifest.ID) bool {
-			return len(trees) == 0 || slices.ContainsFunc(a.Wanted, func(w releases.Wanted) bool { return w.ID.Kind == id.Kind })
-		})...)
-	}
-	if len(trees) == 0 && len(targets) > 0 {
-		return []wantedObject{{Target: targets[0], want: targets[0].wantAs(targets[0].Object.Tree)}}
-	}
-	for _, t := range targets {
-		if w, isWanted := trees[t.Object.ID]; isWanted {
-			wanted = append(wanted, t.restoredTo(w))
+		for _, t := range source.objects(func(id manifest.ID) bool { return isWantedKind[id.Kind] }) {
+			if w, isWanted := trees[t.Object.ID]; isWanted {
+				wanted = append(wanted, t.restoredTo(w))
+			}
 		}
 	}
 	return wanted

@@ -28,7 +28,7 @@ type unmasker struct {
 //
 // An overwritten mask is recorded in u.replaced. A mask that the user has added is an error.
 func (u *unmasker) value(at treediff.Path, saved, draft, rendered any) (any, error) {
-	if !treediff.IsAbsent(draft) && values.Equal(saved, draft) {
+	if !treediff.IsAbsent(draft) && (values.Equal(saved, draft) || values.Equal(saved, rendered)) {
 		return rendered, nil
 	}
 	switch s := saved.(type) {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
@@ -11,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -28,6 +30,8 @@ type wantedObject struct {
 	refusal finding.Advice
 	// replaced is a masked field to which the saved text gives another value, or nil.
 	replaced treediff.Path
+	// isNew is true if the app lacks the object. isOutdated is true if git has changed it since the user has rendered it.
+	isNew, isOutdated bool
 	// isMerged is true if a strategic merge has chosen the places of the wanted list items.
 	isMerged bool
 	// isPromoted is true if the wanted images have their tags from another app, or from another commit.
@@ -68,11 +72,10 @@ func (t Target) isSecret() bool { return t.Object.ID.Kind == "Secret" && t.Objec
 
 // maskedFields returns the masked fields that the user wants to replace. Secrets and random values are masked.
 func (w wantedObject) maskedFields(ctx context.Context) (fields []treediff.Path, err error) {
-	editorShowedMasks := w.want.Shown != nil
-	if editorShowedMasks && w.replaced != nil { // The field was already recorded when the saved text was unmasked.
+	if w.replaced != nil { // The field was already recorded when the saved text was unmasked.
 		return []treediff.Path{w.replaced}, nil
 	}
-	if editorShowedMasks {
+	if editorShowedMasks := w.want.Shown != nil; editorShowedMasks {
 		return nil, nil
 	}
 	for _, field := range w.want.Fields() {
@@ -135,5 +138,16 @@ func (w wantedObject) missedAsMasked(field treediff.Path) appedit.MissedField {
 	if isInlineValue && w.Object.ID.Kind == argocd.Kind {
 		return w.missed(field, "only the child app's chart tells which inline values are secrets; change them in that app, with kubectl apl values")
 	}
+	if text, _ := treediff.At(w.Object.Tree, field).(string); strings.Contains(strings.TrimSpace(text), "\n") {
+		return w.missed(field, "a line of this text is a secret, or is random; change its other lines with kubectl apl edit, or refer to a Secret")
+	}
 	return w.missed(field, "its value is a secret, or is random; refer to a Secret instead")
 }
+
+// asTheyAre returns a wanted object that stands for an app without any change. Such an edit still pushes an earlier commit.
+func asTheyAre(sources []*renderedApp) []wantedObject {
+	return []wantedObject{{Target: Target{app: sources[0]}}}
+}
+
+// standsForApp reports whether the object is that of asTheyAre.
+func (w wantedObject) standsForApp() bool { return w.Object.ID == manifest.ID{} }

@@ -2,6 +2,7 @@ package releases
 
 import (
 	"context"
+	"path"
 	"slices"
 	"strings"
 
@@ -46,7 +47,7 @@ func (a *allApps) listed(apps *preview.Apps) []preview.NamedApp {
 	return group.Where(apps.All(), func(app preview.NamedApp) bool { return !a.onlyAddOns || app.IsAddOn() })
 }
 
-// at returns the apps of a commit or a tree, or nil for "".
+// at returns the apps of a commit, or nil for "".
 func (a *allApps) at(ctx context.Context, commit string) (*preview.Apps, error) {
 	if commit == "" {
 		return nil, nil
@@ -89,17 +90,19 @@ func (a *allApps) touchedBy(ctx context.Context, step history.Step) (touched []t
 	if err != nil {
 		return nil, err
 	}
+	earlierApps, laterApps := a.listed(earlier), a.listed(later)
+	isShadow := shadowsOf(slices.Concat(earlierApps, laterApps))
 	unpaired := map[string]preview.NamedApp{}
-	for _, app := range a.listed(earlier) {
+	for _, app := range slices.DeleteFunc(earlierApps, isShadow) {
 		unpaired[app.Name()] = app
 	}
-	for _, app := range a.listed(later) {
+	for _, app := range slices.DeleteFunc(laterApps, isShadow) {
 		t := transition{step: step, later: a.versionOf(app, step.ID)}
 		before, exists := unpaired[app.Name()]
 		if !exists && earlier != nil {
 			before, exists = app.In(ctx, earlier, step.Parent)
 		}
-		if exists {
+		if exists && !isShadow(before) {
 			delete(unpaired, before.Name())
 			t.earlier = a.versionOf(before, step.Parent).reusing(t.later)
 		}
@@ -111,6 +114,19 @@ func (a *allApps) touchedBy(ctx context.Context, step history.Step) (touched []t
 	}
 	slices.SortStableFunc(touched, func(a, b transition) int { return strings.Compare(a.name(), b.name()) })
 	return slices.DeleteFunc(touched, func(t transition) bool { return t.hasSameInputs(ctx) }), nil
+}
+
+// shadowsOf returns a function that reports whether an assumed app is only the folder of one of some known apps. Such a folder counts
+// as an app of its own where the Application is missing, or is pinned to another revision.
+func shadowsOf(apps []preview.NamedApp) func(preview.NamedApp) bool {
+	isKnown := map[string]bool{}
+	for _, app := range group.Where(apps, func(app preview.NamedApp) bool { return !app.IsOnDemand() }) {
+		isKnown[app.Name()] = true
+		for _, in := range app.After.Inputs {
+			isKnown[path.Clean(in.Path)] = true
+		}
+	}
+	return func(app preview.NamedApp) bool { return app.IsOnDemand() && isKnown[app.Name()] }
 }
 
 // versionOf returns the version of an app of a commit. Its secrets are searched among today's apps, which are rendered only once.

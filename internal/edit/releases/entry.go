@@ -32,6 +32,8 @@ type Entry struct {
 type Effect struct {
 	// IsFirst is true if the commit adds the app.
 	IsFirst bool `json:"first,omitempty"`
+	// IsRemoved is true if the commit removes the app.
+	IsRemoved bool `json:"removed,omitempty"`
 	// IsMoved is true if the commit sends objects to another cluster or namespace, through the destination of the app.
 	IsMoved bool     `json:"moved,omitempty"`
 	Objects []Object `json:"objects,omitempty"`
@@ -74,7 +76,7 @@ func (t transition) describe(ctx context.Context, detector *secret.Detector) Ent
 }
 
 func (t transition) effect(ctx context.Context, s secrets) Effect {
-	effect := Effect{IsFirst: !t.earlier.exists() && !t.step.IsCut, IsMoved: t.later.movesObjectsOf(ctx, t.earlier)}
+	effect := Effect{IsFirst: !t.earlier.exists() && !t.step.IsCut, IsRemoved: !t.later.exists(), IsMoved: t.later.movesObjectsOf(ctx, t.earlier)}
 	before, errBefore := t.earlier.objects(ctx)
 	after, errAfter := t.later.objects(ctx)
 	differences, errDocument := manifest.Compare(before, after)

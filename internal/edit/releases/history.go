@@ -95,7 +95,7 @@ func Read(ctx context.Context, app preview.NamedApp, request Request, found func
 		}
 	}
 	if len(h.Entries) > 0 && request.Path == "" {
-		err = h.findLast(ctx, request, w, head, newest)
+		err = h.findLast(ctx, request, w, newest)
 	}
 	return h, cmp.Or(err, ctx.Err())
 }
@@ -116,26 +116,15 @@ func (h *History) add(ctx context.Context, t transition, request Request, found 
 
 // findLast sets Last and GoBack, or says in UndoNote why the first entry is not to be taken back. The walker has found the newest
 // changes, and can go on.
-func (h *History) findLast(ctx context.Context, request Request, w *walker, head *version, newest []transition) error {
+func (h *History) findLast(ctx context.Context, request Request, w *walker, newest []transition) error {
 	last := newest[0]
 	if !last.earlier.exists() && w.later == nil { // The history starts there.
 		return nil
 	}
-	if _, err := last.earlier.objects(ctx); err != nil && !graph.IsSkipped(err) {
-		h.UndoNote = "The app did not render before the last change, so Argo CD has never deployed that state."
-		return nil
-	}
-	if h.Behind != nil && request.Clone.Behind(ctx, head.paths()...) != nil {
-		h.UndoNote = h.Behind.Upstream + " has newer commits of the app's files, so the last change may be among them."
-		return nil
-	}
-	goesBack, err := last.goesBack(ctx, w, newest[1:])
-	if err != nil {
+	why, err := last.whyNotLast(ctx, request, w, newest[1:])
+	if err != nil || why != "" {
+		h.UndoNote = "There is no way back from the last change, since " + why + "."
 		return err
-	}
-	if goesBack {
-		h.UndoNote = "The last change went back to earlier values. Taking it back would bring again what it has withdrawn."
-		return nil
 	}
 	h.Last = newUndo(ctx, request, last.step, []transition{last})
 	h.GoBack = last.imagesBefore(ctx, h)

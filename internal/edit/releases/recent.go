@@ -20,6 +20,9 @@ type Recent struct {
 	// More is true if the limit has kept older commits from being looked at.
 	More   bool            `json:"more,omitempty"`
 	Behind *history.Behind `json:"behind,omitempty"`
+	// Undo and UndoNote are as in History. The caller sets them if the first entry removes an app.
+	Undo     finding.Advice `json:"undo,omitempty"`
+	UndoNote string         `json:"undoNote,omitempty"`
 }
 
 // RecentEntry is a commit with the apps that it changes.

@@ -1,14 +1,18 @@
 package releases
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/rules"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 )
 
 // This file has the advice for a commit that no edit takes back.
@@ -41,6 +45,8 @@ type Revert struct {
 	Arguments []string
 	// Note says which other apps the revert changes, or why there is none. It is a whole sentence.
 	Note string
+	// Harm is what would stop the revert as an edit, because it does harm or keeps an app from rendering. It can be "".
+	Harm string
 }
 
 // Revert tries git revert without touching the work tree, and compares all apps before and after it.
@@ -53,7 +59,7 @@ func (u *Undo) Revert(ctx context.Context) (Revert, error) {
 	if u.step.IsMerge {
 		revert.Arguments = []string{"revert", "--no-edit", "-m", "1", id}
 	}
-	tree, err := u.request.Clone.Reverted(ctx, u.step)
+	reverted, err := u.request.Clone.Reverted(ctx, u.step)
 	if errors.Is(err, history.ErrConflict) {
 		return Revert{Note: "Later commits have changed the same lines, so a revert of " + id + " has conflicts to resolve by hand."}, nil
 	}
@@ -61,7 +67,11 @@ func (u *Undo) Revert(ctx context.Context) (Revert, error) {
 		revert.Note = "That could not be tried here, and can change other apps too."
 		return revert, ctx.Err()
 	}
-	touched, err := newAllApps(u.request, false).touchedBy(ctx, history.Step{ID: tree, Parent: "HEAD"})
+	step, err := u.request.Clone.Steps(ctx, reverted, nil, 1)
+	if err != nil {
+		return Revert{}, err
+	}
+	touched, err := newAllApps(u.request, false).touchedBy(ctx, step[0])
 	if err != nil {
 		return Revert{}, err
 	}
@@ -70,6 +80,25 @@ func (u *Undo) Revert(ctx context.Context) (Revert, error) {
 			return Revert{Note: "A revert of " + id + " would not restore the objects of " + a.App + ", because later commits set the same fields elsewhere."}, nil
 		}
 	}
+	report, err := u.request.Apps.Preview(ctx, step[0].Parent, reverted)
+	if err != nil {
+		return Revert{}, err
+	}
+	futile := ""
+	for _, cause := range report.Stopping() {
+		switch class := decision.ClassOf(cause); {
+		case class == rules.Harm, cause.Rule == result.RuleFailed:
+			revert.Harm = cmp.Or(revert.Harm, cause.Message)
+		case class == rules.Futile:
+			futile = cmp.Or(futile, "It may not sync: "+cause.Message+".")
+		}
+	}
+	revert.Note = phrase.Join(" ", u.describeOthers(ctx, touched), futile)
+	return revert, ctx.Err()
+}
+
+// describeOthers returns a sentence about those of the apps that a revert touches which are not among u.Apps, and change.
+func (u *Undo) describeOthers(ctx context.Context, touched []transition) string {
 	var others []string
 	for _, t := range changing(ctx, touched) {
 		if !slices.Contains(u.Names(), t.name()) {
@@ -77,11 +106,10 @@ func (u *Undo) Revert(ctx context.Context) (Revert, error) {
 		}
 	}
 	const few = 8
-	revert.Note = "That changes no other app that git shows."
 	if len(others) > 0 {
-		revert.Note = "That also changes " + phrase.List(others, few) + "."
+		return "That also changes " + phrase.List(others, few) + "."
 	}
-	return revert, ctx.Err()
+	return "That changes no other app that git shows."
 }
 
 // isTakenBackIn reports whether the app has its earlier values after a revert that touches some apps. It takes that for granted if
@@ -89,7 +117,7 @@ func (u *Undo) Revert(ctx context.Context) (Revert, error) {
 func (a AppChange) isTakenBackIn(ctx context.Context, touched []transition) bool {
 	i := slices.IndexFunc(touched, func(t transition) bool { return t.name() == a.App })
 	if i < 0 {
-		return a.Obstacle != "" // The app can have had another name.
+		return a.Obstacle != "" // The app can have another name now.
 	}
 	reverted, err := touched[i].later.objects(ctx)
 	if _, renders := a.transition.change(ctx); err != nil || !renders {

@@ -43,6 +43,7 @@ type Selection struct {
 	// After is a commit that the last change has to follow, or "".
 	After string
 	// HasFailed reports whether the last edit in this clone was the undo that has a mark of history.UndoMark, and has failed.
+	// If it is nil, no undo counts as unfinished.
 	HasFailed func(mark string) bool
 }
 
@@ -56,8 +57,8 @@ func FindUndo(ctx context.Context, request Request, s Selection) (*Undo, error) 
 	if err != nil || changed == nil {
 		return nil, err
 	}
-	if undone := step.Undone(); undone != "" && (request.Clone.IsUnpushed(ctx, step.ID) || s.HasFailed(history.UndoMark(undone))) {
-		return s.unfinished(ctx, request, undone, changed)
+	if s.isUnfinished(ctx, request, step) {
+		return s.unfinished(ctx, request, step.Undone(), changed)
 	}
 	undo := newUndo(ctx, request, step, changed)
 	return undo, undo.checkIsLast(ctx)
@@ -130,6 +131,14 @@ func (s Selection) named(ctx context.Context, request Request, start string) (*U
 		return nil, err
 	}
 	return newUndo(ctx, request, step, changed), nil
+}
+
+// isUnfinished reports whether a commit is an undo that is not pushed, or whose command has failed.
+func (s Selection) isUnfinished(ctx context.Context, request Request, step history.Step) bool {
+	if step.Undone() == "" || s.HasFailed == nil {
+		return false
+	}
+	return request.Clone.IsUnpushed(ctx, step.ID) || s.HasFailed(history.UndoMark(step.Undone()))
 }
 
 // unfinished returns the change of a commit in those apps in which an undo has taken it back.
@@ -243,24 +252,18 @@ type NotLastError struct{ error }
 // Unwrap returns the error with its advice.
 func (e NotLastError) Unwrap() error { return e.error }
 
-// checkIsLast returns a NotLastError if the upstream branch may have a later change, or if the change has gone back itself.
+// checkIsLast returns a NotLastError if history would offer no way back from the change.
 func (u *Undo) checkIsLast(ctx context.Context) error {
 	for _, a := range u.Apps {
-		t := a.transition
-		if behind := u.request.Clone.Behind(ctx, t.later.paths()...); behind != nil {
-			const format = "%s has newer commits of the files of %s, so the last change may be among them; run %s first"
-			return NotLastError{finding.Errorf(format, behind.Upstream, a.App, finding.Command("git pull"))}
-		}
-		w := newWalker(u.request.Clone, t.earlier)
-		goesBack, err := t.goesBack(ctx, w, nil)
+		w := newWalker(u.request.Clone, a.transition.earlier)
+		why, err := a.transition.whyNotLast(ctx, u.request, w, nil)
 		w.close()
 		if err != nil {
 			return err
 		}
-		if goesBack {
-			const format = "the last change of %s, commit %.10s, went back to earlier values, and its undo would bring again what it has withdrawn; " +
-				"name the commit that you mean with --commit, as %s lists them"
-			return NotLastError{finding.Errorf(format, a.App, u.step.ID, finding.Command("kubectl apl history", a.App))}
+		if why != "" {
+			const format = "commit %.10s is not taken back as the last change of %s, since %s; name the commit that you mean with --commit, as %s lists them"
+			return NotLastError{finding.Errorf(format, u.step.ID, a.App, why, finding.Command("kubectl apl history"))}
 		}
 	}
 	return nil

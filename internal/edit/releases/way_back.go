@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -21,6 +22,28 @@ const lookBack = 5
 
 // revertMark matches what git revert and the hosts of git write into the message of a commit.
 var revertMark = regexp.MustCompile(`(?mi)^(Revert "|revert(\(.*\))?: |This reverts (merge request|commit) )`)
+
+// whyNotLast says why the newest change of an app is taken back only if the user names its commit, or returns "". The other arguments
+// are those of goesBack.
+func (t transition) whyNotLast(ctx context.Context, request Request, w *walker, older []transition) (string, error) {
+	if behind := request.Clone.Behind(ctx, t.later.paths()...); behind != nil {
+		return behind.Upstream + " has newer commits of the app's files", nil
+	}
+	if _, err := t.earlier.objects(ctx); err != nil && !graph.IsSkipped(err) {
+		return "the app did not render before it", nil
+	}
+	if t.later.exists() && t.later.pair.IsOnDemand() {
+		then, existed, err := t.later.app.At(ctx, t.step.ID)
+		if err != nil || (existed && !then.IsOnDemand()) {
+			return "a later commit has removed the app's Application", err
+		}
+	}
+	goesBack, err := t.goesBack(ctx, w, older)
+	if goesBack {
+		return "it went back to earlier values itself, and its undo would bring again what it has withdrawn", nil
+	}
+	return "", err
+}
 
 // goesBack reports whether the commit takes an earlier change back: its message says so, it restores an image, or all its fields
 // get values that they had shortly before. older holds the next changes of the app, and the walker finds more.

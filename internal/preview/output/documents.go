@@ -21,7 +21,7 @@ type Document struct {
 	StandIns []string
 	// MasksMore is true if something other than the data of a Secret is masked.
 	MasksMore bool
-	// Plain is the object with its secrets, and Masked the tree of Text. They are set only as Trees, or with Options.Objects.
+	// Plain is the object with its secrets, and Masked has masks only in the lines that need one. They are set only as Trees, or with Options.Objects.
 	Plain  manifest.Object
 	Masked map[string]any
 
@@ -61,6 +61,10 @@ func documentsOf(ctx context.Context, c *rendered.Comparison, m *secrets.ValidMa
 			}
 			if keepsTrees {
 				d.Plain, d.Masked = o, tree
+			}
+			if keepsTrees && d.MasksMore && options.Form != Trees { // The Text has the masks that kubectl apl render prints.
+				m.ByLine = false
+				tree, _ = m.Masked(o)
 			}
 			d.stem = stemOfTree(tree)
 			if options.Form != Trees {

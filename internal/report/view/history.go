@@ -48,7 +48,7 @@ func stepToPull(behind *history.Behind) []finding.Advice {
 	if behind == nil {
 		return nil
 	}
-	return []finding.Advice{"get the newer commits: " + finding.Command("git pull")}
+	return []finding.Advice{"get the newer commits: " + finding.Command("git pull --rebase")}
 }
 
 // inTheLast returns the words for a value of --since, with a space before them, or "" for "".

@@ -46,6 +46,8 @@ func (v View) recentEntry(e releases.RecentEntry) report.Group {
 func (v View) EndOfRecent(recent *releases.Recent, limit int, since string) *report.Report {
 	r := &report.Report{Continues: len(recent.Entries) > 0, Next: stepToPull(recent.Behind)}
 	switch {
+	case recent.Undo != "":
+		r.Next = append(r.Next, WayBack("bring the removed app back: ", recent.Undo, recent.UndoNote)...)
 	case r.Continues:
 		r.Next = append(r.Next, "see the changes of one app, and its way back: "+finding.Command("kubectl apl history", recent.Entries[0].Apps[0]))
 	case recent.More:

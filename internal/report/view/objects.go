@@ -30,7 +30,7 @@ func missedObjects(c *appedit.ObjectChange) string {
 
 // stepsAfterMiss returns advice for an edit that was not made because some of its fields cannot be changed.
 func stepsAfterMiss(c *appedit.ObjectChange) (steps []finding.Advice) {
-	if len(c.Changed) > 0 {
+	if len(c.Changed) > 0 && !c.IsWhole {
 		steps = append(steps, finding.Prose("add --keep-going to change "+finding.Count(len(c.Changed), "other object")))
 	}
 	next := report.Distinct(c.Missed, func(m appedit.MissedField) finding.Advice { return m.Next })

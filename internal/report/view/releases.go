@@ -38,6 +38,9 @@ func (v View) effectLines(prefix string, e releases.Effect) (lines []string) {
 	if e.Problem != "" {
 		lines = append(lines, "Not compared: "+e.Problem)
 	}
+	if e.IsRemoved {
+		lines = append(lines, "The app is removed.")
+	}
 	if e.IsMoved {
 		lines = append(lines, "The objects move to another destination.")
 	}

@@ -3,6 +3,7 @@ package linesearch
 import (
 	"encoding/json"
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 
@@ -23,7 +24,32 @@ func (s state) candidatesFor(o manifest.Object, c treediff.Change, wanted map[st
 	if change, isImage := imageChangeOf(c); isImage {
 		return s.imageCandidates(o, c, change)
 	}
-	return s.byValue(o, c)
+	return slices.Concat(s.wholeFiles(o, c), s.byValue(o, c))
+}
+
+// wholeFiles returns a candidate for each file of a configMapGenerator that has exactly the old text of a ConfigMap's entry.
+func (s state) wholeFiles(o manifest.Object, c treediff.Change) (candidates []candidate) {
+	old, wasText := c.Before.(string)
+	_, isText := c.After.(string)
+	if o.ID.Kind != "ConfigMap" || !wasText || !isText {
+		return nil
+	}
+	for _, d := range s.documents("configMapGenerator") {
+		for _, generator := range kubefields.Nested[[]any](d.Values, "configMapGenerator") {
+			for _, entry := range kubefields.Nested[[]any](generator, "files") {
+				key, name, hasKey := strings.Cut(fmt.Sprint(entry), "=")
+				if !hasKey {
+					key, name = path.Base(key), key
+				}
+				file := path.Join(path.Dir(d.file), name)
+				if text := s.text(file); text != nil && string(text) == old && key == c.Path[len(c.Path)-1].Key {
+					whole := &document{Document: &values.Document{Values: map[string]any{key: old}}, file: file, isWhole: true}
+					candidates = append(candidates, candidate{places: []place{whole.set(values.PathOf(key), c.After)}})
+				}
+			}
+		}
+	}
+	return candidates
 }
 
 func (s state) byValue(o manifest.Object, c treediff.Change) []candidate {

@@ -30,6 +30,8 @@ type document struct {
 	number, linesAbove int
 	// holder is the string that has the document, or nil.
 	holder *place
+	// isWhole is true for a file that a generator puts into a ConfigMap. The document then has its whole text, under its name.
+	isWhole bool
 }
 
 // isSameAs reports whether two documents stand at the same position.
@@ -158,6 +160,8 @@ func (d *document) set(at values.Path, value any) place {
 func (p place) describe() Place {
 	line, column := p.Position(p.at)
 	switch {
+	case p.isWhole:
+		line, column = 1, 0
 	case isVariableFile(p.file):
 		line = p.at[1].Index + 1
 	case p.holder != nil:
@@ -171,6 +175,9 @@ func (p place) describe() Place {
 
 // write returns the text of the place's file with its edit. The text can have other edits since the place was found.
 func (p place) write(text []byte) ([]byte, error) {
+	if p.isWhole {
+		return fmt.Append(nil, p.edit.Value), nil
+	}
 	if isVariableFile(p.file) {
 		lines := bytes.SplitAfter(text, []byte("\n"))
 		lines[p.at[1].Index] = bytes.Replace(lines[p.at[1].Index], fmt.Append(nil, p.value()), fmt.Append(nil, p.edit.Value), 1)

@@ -102,7 +102,7 @@ type Source struct {
 	IsOverridden bool `json:"-"`
 }
 
-// CopiedList is a list that a patch has copied from the base, because Kustomize replaces it as a whole.
+// CopiedList is a list or a text that a patch has copied from the base, because Kustomize replaces it as a whole.
 type CopiedList struct {
 	Object manifest.ID
 	Field  treediff.Path

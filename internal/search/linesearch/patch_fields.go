@@ -5,6 +5,7 @@ import (
 	"errors"
 	"reflect"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/strategicpatch"
@@ -77,6 +78,10 @@ func (w *patchWriter) writeBelow(at values.Path, steps int) {
 			w.set(at.Key(key), nil)
 		}
 	default:
+		text, _ := w.change.Before.(string)
+		if strings.Contains(strings.TrimSpace(text), "\n") && values.At(w.written, at) == nil { // A patch cannot change one line.
+			w.result.copied = []CopiedList{{Object: w.want.ID, Field: field}}
+		}
 		w.set(at, w.change.After)
 	}
 }

@@ -190,13 +190,18 @@ func (a attempt) newPatchName(object baseName, others []patchEntry) string {
 		folder = path.Base(folders[0])
 	}
 	stem := notInFileName.ReplaceAllString(strings.ToLower(a.want.ID.Kind+"-"+object.name), "-") + "-patch"
+	return a.freeName(overlay, path.Join(folder, stem))
+}
+
+// freeName returns a path from a folder that no file has: the stem with .yaml, or with a number before that.
+func (s state) freeName(folder, stem string) string {
 	isTaken := func(name string) bool {
-		file := path.Join(overlay, name)
-		return a.Exists(file) || a.text(file) != nil
+		file := path.Join(folder, name)
+		return s.Exists(file) || s.text(file) != nil
 	}
-	name := path.Join(folder, stem+".yaml")
+	name := stem + ".yaml"
 	for number := 2; isTaken(name); number++ {
-		name = path.Join(folder, fmt.Sprintf("%s-%d.yaml", stem, number))
+		name = fmt.Sprintf("%s-%d.yaml", stem, number)
 	}
 	return name
 }

@@ -230,6 +230,15 @@ rules:
   example: |-
     kubectl apl values shop/web --set 'env[name=LEVEL].value=debug'
 
+- id: apply-overwrites
+  severity: warning
+  class: harm
+  meaning: a file takes back what git has changed since its render
+  cause: An object of `apply -f` has changed in git since the file was rendered, so the file has its earlier values.
+  fix: Render the app again, and make your change in that output. Confirm only if you want the object exactly as the file has it.
+  example: |-
+    kubectl apl render wiki > objects.yaml
+
 - id: undo-overwrites
   severity: warning
   class: harm

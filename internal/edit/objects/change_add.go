@@ -1,0 +1,171 @@
+package objects
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// This file gives an app an object that it lacks.
+
+// wantedAsNew returns a saved object that the app of the target lacks.
+func (t Target) wantedAsNew(saved *values.Document) (wantedObject, error) {
+	after, err := withQuotes(saved, nil)
+	if err != nil {
+		return wantedObject{}, err
+	}
+	t.Object.Tree = map[string]any{}
+	w := wantedObject{Target: t, want: t.wantAs(after), isNew: true}
+	switch {
+	case t.isSecret():
+		w.refusal = "a Secret's data does not belong in git; add an object that makes the Secret, such as an ExternalSecret or a SealedSecret"
+	case keysearch.HasMask(after):
+		w.refusal = finding.Prose("the new object has the mask " + urlmask.Mask + ", which stands for no value here; refer to a Secret instead")
+	default:
+		w.refusal = finding.Prose(w.addedSecret())
+	}
+	return w, nil
+}
+
+// add finds the edits that give the app some new objects, after the edits that the search has found.
+func (a *appChange) add(ctx context.Context, wanted []wantedObject, shared *sharedFiles) error {
+	allowed, err := a.dropRefused(ctx, wanted)
+	if err != nil {
+		return err
+	}
+	for _, w := range allowed {
+		var added manifest.Object
+		if a.Chart == nil {
+			added, err = a.addFile(ctx, w, shared)
+		} else {
+			added, err = a.addValue(ctx, w)
+		}
+		if err != nil {
+			a.outcome.Missed = append(a.outcome.Missed, w.missed(nil, err.Error()))
+			continue
+		}
+		w.want = keysearch.Want{ID: added.ID, Before: map[string]any{}, After: added.Tree}
+		a.reached = append(a.reached, w)
+	}
+	return ctx.Err()
+}
+
+// addFile gives a new object a file among the app's own manifests.
+func (a *appChange) addFile(ctx context.Context, w wantedObject, shared *sharedFiles) (manifest.Object, error) {
+	lines, err := a.Argo.LinesToEdit(ctx, shared.texts, shared.scope)
+	if err != nil {
+		return manifest.Object{}, err
+	}
+	added, err := lines.Add(ctx, path.Clean(a.Argo.Input.Path), w.want.After)
+	if err != nil {
+		return manifest.Object{}, errors.New(a.Detector.Mask(err.Error()))
+	}
+	maps.Copy(shared.texts, added.Edited)
+	if a.files.Texts == nil {
+		a.files.Texts = map[string][]byte{}
+	}
+	maps.Copy(a.files.Texts, added.Edited)
+	a.files.Clauses.Add("add", w.Name())
+	return added.Object, nil
+}
+
+// objectsKey matches the keys under which charts take further objects.
+var objectsKey = regexp.MustCompile(`(?i)^(extra|additional)(k8s|kubernetes)?(objects|manifests|deploy|resources|templates)$`)
+
+// addValue gives a new object to a key of the chart such as extraObjects, if a render proves that.
+func (a *appChange) addValue(ctx context.Context, w wantedObject) (manifest.Object, error) {
+	before, err := a.renderAfter(ctx, a.edits)
+	if err != nil {
+		return manifest.Object{}, err
+	}
+	candidates, err := a.editsThatAdd(w)
+	if err != nil {
+		return manifest.Object{}, err
+	}
+	for _, edit := range candidates {
+		edits := append(slices.Clip(a.edits), edit)
+		after, err := a.renderAfter(ctx, edits)
+		if added, isAdded := onlyAdded(before, after, w.want.After); err == nil && isAdded {
+			a.edits = edits
+			return added, nil
+		}
+	}
+	const noKey = "the chart takes no further objects under a key such as extraObjects; "
+	if a.Argo != nil && a.Argo.Input.Chart == "" && slices.Contains(a.Argo.Inputs(), path.Clean(a.Argo.Input.Path)) {
+		return manifest.Object{}, errors.New(noKey + "add a template to " + path.Join(a.Argo.Input.Path, "templates") + ", for all apps of that chart")
+	}
+	return manifest.Object{}, errors.New(noKey + "its templates are not in this repository, so deploy the object with another source or app")
+}
+
+func (a *appChange) renderAfter(ctx context.Context, edits []valuesedit.ItemEdit) ([]manifest.Text, error) {
+	if len(edits) == 0 {
+		return a.output.Texts, nil
+	}
+	trial, err := a.trial(ctx, edits)
+	if err != nil {
+		return nil, err
+	}
+	return trial.Render(ctx, trial.Supplied)
+}
+
+// editsThatAdd returns the edits that can add an object, for each key of the chart or of a subchart that objectsKey matches. A chart
+// takes a list or a map, of objects or of texts.
+func (a *appChange) editsThatAdd(w wantedObject) (edits []valuesedit.ItemEdit, _ error) {
+	effective, err := a.Effective()
+	if err != nil {
+		return nil, err
+	}
+	text, err := values.Marshal(w.want.After)
+	if err != nil {
+		return nil, err
+	}
+	var keys []values.Path
+	for _, key := range slices.Sorted(maps.Keys(effective)) {
+		if objectsKey.MatchString(key) {
+			keys = slices.Insert(keys, 0, values.PathOf(key))
+		}
+		for _, inner := range group.Where(slices.Sorted(maps.Keys(kubefields.NestedMap(effective, key))), objectsKey.MatchString) {
+			keys = append(keys, values.PathOf(key, inner))
+		}
+	}
+	if len(keys) == 0 { // A template can read a key that has no default.
+		keys = []values.Path{values.PathOf("extraObjects"), values.PathOf("extraManifests"), values.PathOf("extraDeploy")}
+	}
+	for _, key := range keys {
+		edit := valuesedit.ItemEdit{Operation: valuesedit.Append, Path: itempath.Of(key)}
+		if _, isMap := values.At(effective, key).(map[string]any); isMap {
+			edit = valuesedit.ItemEdit{Operation: valuesedit.Set, Path: itempath.Of(key.Key(strings.ToLower(w.Object.ID.Kind + "-" + w.Object.ID.Name)))}
+		}
+		for _, value := range []any{w.want.After, string(text)} {
+			edit.Value = value
+			edits = append(edits, edit)
+		}
+	}
+	return edits, nil
+}
+
+// onlyAdded returns the object that a render has more than an earlier one. It reports false unless that is the only difference, and
+// the object has all wanted fields.
+func onlyAdded(before, after []manifest.Text, wanted map[string]any) (manifest.Object, bool) {
+	differences, err := manifest.Compare(before, after)
+	if err != nil || len(differences) != 1 || differences[0].Change != manifest.Added {
+		return manifest.Object{}, false
+	}
+	id := differences[0].Object
+	want := keysearch.Want{ID: id, Before: map[string]any{}, After: wanted}
+	return manifest.Object{ID: id, Tree: wanted}, want.Lacks(after) == nil
+}

@@ -1,0 +1,205 @@
+package objects
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/output"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
+)
+
+// MaxManifestsSize limits the bytes of all files of kubectl apl apply.
+const MaxManifestsSize = values.MaxSize
+
+// Manifests holds the documents that a user has saved. Only those that differ from what kubectl apl render has printed are parsed.
+type Manifests struct {
+	// Apps holds the names of the apps whose render the documents come from, as far as their comments say.
+	Apps []string
+
+	documents []savedDocument
+	// bases holds the output.TextDigest of each printed object by its output.ObjectDigest. isPrinted holds all those TextDigests.
+	bases     map[string]string
+	isPrinted map[string]bool
+	size      int
+}
+
+// savedDocument is the YAML of one object.
+type savedDocument struct {
+	file string
+	// linesBefore counts the lines of the file before the text.
+	linesBefore int
+	text        string
+}
+
+// Add adds the documents of a file. The items of a List count as documents.
+func (m *Manifests) Add(file string, content []byte) error {
+	m.size += len(content)
+	if m.size > MaxManifestsSize {
+		return fmt.Errorf("%s: the files have more than %d MiB; apply fewer objects at once", file, MaxManifestsSize>>20)
+	}
+	if m.bases == nil {
+		m.bases, m.isPrinted = map[string]string{}, map[string]bool{}
+	}
+	for _, d := range splitDocuments(file, content) {
+		m.readComments(d.text)
+		if err := m.add(d); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// IsEmpty reports whether no file has an object.
+func (m *Manifests) IsEmpty() bool { return len(m.documents) == 0 }
+
+// Digest identifies the objects.
+func (m *Manifests) Digest() (digest string) {
+	for _, d := range m.documents {
+		digest += output.TextDigest(d.text)
+	}
+	return digest
+}
+
+// splitDocuments returns the documents of a file that have more than comments.
+func splitDocuments(file string, content []byte) (documents []savedDocument) {
+	lines := 0
+	whole := strings.TrimPrefix(string(yamltext.LF(yamltext.AsUTF8(content))), yamltext.ByteOrderMark)
+	for _, text := range yamltext.Split(whole) {
+		if lineWithContent.MatchString(text) {
+			documents = append(documents, savedDocument{file: file, linesBefore: lines, text: text})
+		}
+		lines += strings.Count(text, "\n") + 1
+	}
+	return documents
+}
+
+// lineWithContent matches a line that is neither empty nor a comment.
+var lineWithContent = regexp.MustCompile(`(?m)^[ \t]*[^\s#]`)
+
+// readComments notes the app and the bases that kubectl apl render has printed before an object.
+func (m *Manifests) readComments(text string) {
+	for line := range strings.Lines(text) {
+		if bases, isBase := strings.CutPrefix(line, output.BaseLine); isBase {
+			m.addBases(bases)
+		}
+		if app, isApp := strings.CutPrefix(strings.TrimSpace(line), output.AppLine); isApp && !slices.Contains(m.Apps, app) {
+			m.Apps = append(m.Apps, app)
+		}
+		if lineWithContent.MatchString(line) {
+			return
+		}
+	}
+}
+
+func (m *Manifests) addBases(bases string) {
+	for base := range strings.FieldsSeq(bases) {
+		if object, text, isBase := strings.Cut(base, "-"); isBase {
+			m.bases[object] = text
+			m.isPrinted[text] = true
+		}
+	}
+}
+
+// add adds a document, or the items of a List.
+func (m *Manifests) add(d savedDocument) error {
+	if m.isPrinted[output.TextDigest(d.text)] || !strings.Contains(d.text, "items") {
+		m.documents = append(m.documents, d)
+		return nil
+	}
+	parsed, err := d.parse()
+	if err != nil {
+		return err
+	}
+	items, hasItems := parsed.Values["items"].([]any)
+	if !hasItems || !strings.HasSuffix(kubefields.NestedString(parsed.Values, "kind"), "List") {
+		m.documents = append(m.documents, d)
+		return nil
+	}
+	m.addBases(kubefields.NestedString(parsed.Values, "metadata", "resourceVersion"))
+	for i, item := range items {
+		text, err := helmengine.ToYAML(item)
+		if err != nil {
+			return fmt.Errorf("%s: items[%d]: %w", d.file, i, err)
+		}
+		m.documents = append(m.documents, savedDocument{file: fmt.Sprintf("%s, items[%d]", d.file, i), text: text})
+	}
+	return nil
+}
+
+// withLinesOfFile calls a function with the text of the document. After an error, it calls the function again with as many empty
+// lines before the text as its file has there, so that the error names the right line.
+func withLinesOfFile[T any](d savedDocument, read func(*values.Document) (T, error)) (result T, err error) {
+	for _, before := range []int{0, d.linesBefore} {
+		var parsed *values.Document
+		parsed, err = appedit.ParseSaved(values.Parse, d.file, []byte(strings.Repeat("\n", before)+d.text))
+		if err == nil && parsed.MoreDocuments {
+			err = fmt.Errorf("%s: a second object follows without a line --- before it", d.place())
+		}
+		if err == nil {
+			result, err = read(parsed)
+		}
+		if err == nil {
+			break
+		}
+	}
+	return result, err
+}
+
+func (d savedDocument) parse() (*values.Document, error) {
+	return withLinesOfFile(d, func(parsed *values.Document) (*values.Document, error) { return parsed, nil })
+}
+
+// place returns the file and the line at which the document starts.
+func (d savedDocument) place() string {
+	start := lineWithContent.FindStringIndex(d.text)
+	return fmt.Sprintf("%s:%d", d.file, d.linesBefore+strings.Count(d.text[:start[0]], "\n")+1)
+}
+
+// savedObject is a parsed document.
+type savedObject struct {
+	savedDocument
+	manifest.Object
+}
+
+// parseObjects parses some documents. It leaves out those that are, apart from their form, among some output.TextDigests.
+func parseObjects(documents []savedDocument, isKnown map[string]bool) (objects []savedObject, _ error) {
+	for _, d := range documents {
+		if isKnown[output.TextDigest(d.text)] {
+			continue
+		}
+		parsed, err := d.parse()
+		if err != nil {
+			return nil, err
+		}
+		tree := parsed.Values
+		id := manifest.ID{Kind: kubefields.NestedString(tree, "kind"), Namespace: kubefields.NestedString(tree, "metadata", "namespace")}
+		id.Name = kubefields.NestedString(tree, "metadata", "name")
+		if prefix := kubefields.NestedString(tree, "metadata", "generateName"); id.Name == "" && prefix != "" {
+			id.Name = prefix + "*"
+		}
+		version := kubefields.NestedString(tree, "apiVersion")
+		if id.Kind == "" || id.Name == "" || version == "" {
+			return nil, fmt.Errorf("%s: this is no Kubernetes object; give it apiVersion, kind and metadata.name", d.place())
+		}
+		id.Group = schema.FromAPIVersionAndKind(version, id.Kind).Group
+		if len(isKnown) == 0 || !isKnown[digestOf(tree)] {
+			objects = append(objects, savedObject{savedDocument: d, Object: manifest.Object{ID: id, Tree: tree}})
+		}
+	}
+	return objects, nil
+}
+
+// digestOf returns the output.TextDigest that an object has as kubectl apl render prints it, if that masks nothing.
+func digestOf(tree map[string]any) string {
+	text, _ := helmengine.ToYAML(tree) // Parsed YAML can be written again.
+	return output.TextDigest(text)
+}
