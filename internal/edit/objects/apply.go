@@ -58,7 +58,7 @@ func warnOfOutdated(edits *appedit.Edits, wanted []wantedObject) {
 	app := wanted[0].app
 	edits.Warn(finding.Finding{
 		Rule: ruleOverwrites, Severity: finding.Warning,
-		Message: phrase.List(names, maxChoices) + " has changed in git since the file was rendered, and this takes that back",
+		Message: "git has changed " + phrase.List(names, maxChoices) + " since the file was rendered, and this takes that back",
 		Next:    "make your change again in the output of " + finding.Command("kubectl apl render", app.Name),
 	})
 }
