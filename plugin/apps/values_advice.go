@@ -78,6 +78,9 @@ func (o *valuesOptions) stepToLowerFile(file string, edits *appedit.Edits) findi
 func (o *valuesOptions) stepsToNameFile(edits *appedit.Edits) (steps []finding.Advice) {
 	unplaced := group.Where(edits.Apps, func(a *appedit.EditResult) bool { return a.NoPlace != nil })
 	places := group.Where(edits.PlacesToName(), func(place argoapps.Place) bool { return place.File != o.argo.file })
+	if hasUsedFile := o.argo.file != "" && edits.Objects != nil && len(edits.Objects.Changed) > 0; hasUsedFile && len(places) > 0 {
+		return []finding.Advice{finding.Prose("--file names one file, so change the other objects in a run of their own, with --file " + places[0].File)}
+	}
 	if len(places) == 0 && len(unplaced) > 0 && len(edits.Apps) > 1 {
 		return []finding.Advice{finding.Prose("edit " + unplaced[0].App + " apart from the other apps, since no one file takes all their edits")}
 	}

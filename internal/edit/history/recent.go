@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
@@ -21,8 +22,7 @@ import (
 type RecentEntry struct {
 	Commit
 	Apps []string `json:"apps"`
-	// Values holds what the commit does to the values of each app. It is nil for a commit of more than a few apps, since each app's
-	// history has to be replayed to find its secrets.
+	// Values holds what the commit does to the values of each app. It is nil for a commit of more than a few apps, such as an upgrade.
 	Values []AppValues `json:"values,omitempty"`
 	// Undo is the command that takes back a change of overrides. It is empty for any other commit.
 	Undo finding.Advice `json:"undo,omitempty"`
@@ -50,7 +50,6 @@ func (r *Repo) Recent(ctx context.Context, workTree inventory.Repo, since time.T
 	arrived.note(commits)
 	commits = slices.DeleteFunc(commits, func(c *commit) bool { return c.arrived.Before(since) })
 	slices.SortStableFunc(commits, func(a, b *commit) int { return b.arrived.Compare(a.arrived) })
-	replayed := map[app.ID]*History{}
 	known := workTree.Apps()
 	for _, c := range commits {
 		owners := c.owners(known)
@@ -70,7 +69,7 @@ func (r *Repo) Recent(ctx context.Context, workTree inventory.Repo, since time.T
 		if apps := c.overridden(known); apps != nil {
 			entry.Undo = UndoCommand(c.id, phrase.Strings(apps))
 		}
-		entry.Values, err = r.valuesOf(ctx, c, changedApps, workTree.Helm, replayed)
+		entry.Values, err = r.valuesOf(ctx, c, changedApps, workTree.Helm)
 		if err != nil {
 			return nil, err
 		}
@@ -79,25 +78,62 @@ func (r *Repo) Recent(ctx context.Context, workTree inventory.Repo, since time.T
 	return entries, ctx.Err()
 }
 
-// valuesOf returns RecentEntry.Values. It adds the histories that it reads to replayed.
-func (r *Repo) valuesOf(ctx context.Context, c *commit, apps []app.ID, major helmversion.Major, replayed map[app.ID]*History) (all []AppValues, err error) {
-	if len(apps) > maxNamed {
+// valuesOf returns RecentEntry.Values.
+func (r *Repo) valuesOf(ctx context.Context, c *commit, apps []app.ID, major helmversion.Major) (all []AppValues, _ error) {
+	if len(apps) > maxNamed || len(c.parentIDs) == 0 {
 		return nil, nil
 	}
 	for _, id := range apps {
-		if replayed[id] == nil {
-			replayed[id], err = r.Read(ctx, Request{App: id, Helm: major})
-			if err != nil {
-				return nil, err
-			}
+		h, err := r.readAround(ctx, c, Request{App: id, Helm: major})
+		if err != nil {
+			return nil, err
 		}
-		h := replayed[id]
 		if i := slices.IndexFunc(h.nodes, func(n *node) bool { return n.id == c.id && n.event != Added }); i >= 0 {
 			entry := h.entry(h.nodes[i], h.nodes[i].changes)
 			all = append(all, AppValues{App: id.String(), Chart: entry.Chart, Changes: entry.Changes})
 		}
 	}
 	return all, nil
+}
+
+// readAround is like Read for three versions of the app: before a commit, after it, and in HEAD. That tells what the commit has
+// changed, and whether a later one has replaced that, at a cost that does not grow with the history.
+func (r *Repo) readAround(ctx context.Context, c *commit, request Request) (*History, error) {
+	var commits []*commit
+	var parents []string
+	blobs := map[string]string{}
+	for _, id := range []string{c.parentIDs[0], c.id, "HEAD"} {
+		records, err := r.git.Records(ctx, nil, append([]string{"ls-tree", "-z", id, "--"}, request.Files()...)...)
+		if err != nil {
+			return nil, err
+		}
+		version := &commit{id: id, author: c.author, parentIDs: parents, files: changesTo(records, blobs)}
+		commits = slices.Insert(commits, 0, version)
+		parents = []string{id}
+	}
+	player := newPlayer(r, request)
+	defer player.blobs.Close()
+	nodes, err := player.replay(ctx, commits)
+	return &History{id: request.App, nodes: nodes, masker: newMasker(nodes), lastAt: map[string]*node{}}, err
+}
+
+// changesTo returns the changes from some blobs, which are keyed by their files, to the records of git ls-tree. It updates the blobs.
+func changesTo(records []string, blobs map[string]string) (changes []fileChange) {
+	gone := maps.Clone(blobs)
+	for _, record := range records { // MODE TYPE ID\tPATH
+		head, path, _ := strings.Cut(record, "\t")
+		blob := strings.Fields(head)[2]
+		if blob != blobs[path] {
+			changes = append(changes, fileChange{path: path, before: blobs[path], after: blob, isRegular: strings.HasPrefix(head, "100")})
+		}
+		blobs[path] = blob
+		delete(gone, path)
+	}
+	for path, blob := range gone {
+		changes = append(changes, fileChange{path: path, before: blob})
+		delete(blobs, path)
+	}
+	return changes
 }
 
 // UndoCommand returns the command line that previews the undo of a commit. The command names the apps, unless there are more

@@ -1,10 +1,11 @@
 package objects
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
-	"strings"
+	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
@@ -13,7 +14,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/output"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
@@ -43,6 +46,10 @@ func Apply(ctx context.Context, repo appedit.Repo, request ApplyRequest) (*apped
 		return nil, err
 	}
 	warnOfOutdated(edits, e.wanted)
+	if e.passedOver != nil {
+		const format = "Left as git has it: %s. The file differs there, but only by what git has changed since its render; render again to change it."
+		edits.Objects.Notes = append(edits.Objects.Notes, fmt.Sprintf(format, phrase.List(e.passedOver, maxChoices)))
+	}
 	return edits, nil
 }
 
@@ -71,8 +78,12 @@ func (r ApplyRequest) evaluate(ctx context.Context, repo appedit.Repo) (e evalua
 		return e, err
 	}
 	saved, err := parseObjects(r.Manifests.documents, r.Manifests.isPrinted)
-	if err == nil && len(saved) == 0 { // The file is a whole render, so it can only be meant as it is.
+	switch {
+	case err != nil:
+	case len(saved) == 0: // The file is a whole render, so it can only be meant as it is.
 		saved, err = parseObjects(r.Manifests.documents, sources[0].printedToday(ctx))
+	default:
+		e.passedOver, err = r.passedOver(ctx, sources)
 	}
 	if err != nil {
 		return e, err
@@ -86,6 +97,51 @@ func (r ApplyRequest) evaluate(ctx context.Context, repo appedit.Repo) (e evalua
 		e.wanted = asTheyAre(sources)
 	}
 	return e, err
+}
+
+// passedOver names the objects that the user has not changed since their render, and that git has. It searches the app for secrets
+// only if an object differs in more than its masks.
+func (r ApplyRequest) passedOver(ctx context.Context, sources []*renderedApp) (names []string, _ error) {
+	printed := group.Where(r.Manifests.documents, func(d savedDocument) bool { return r.Manifests.isPrinted[output.TextDigest(d.text)] })
+	if len(printed) == 0 {
+		return nil, nil
+	}
+	saved, err := parseObjects(printed, unmaskedToday(sources, r.Manifests.isPrinted))
+	if err != nil {
+		return nil, err
+	}
+	applied, err := matchSaved(sources, saved)
+	isMask := func(c treediff.Change) bool { return keysearch.HasMask(c.Before) }
+	today := sync.OnceValue(func() map[string]bool { return sources[0].printedToday(ctx) })
+	for _, a := range applied {
+		changes := slices.DeleteFunc(treediff.Changes(a.saved.Tree, values.AsInFile(a.target.Object.Tree)), isMask)
+		if len(changes) > 0 && !a.target.isSecret() && !today()[output.TextDigest(a.saved.text)] {
+			names = append(names, a.target.Name())
+		}
+	}
+	return names, err
+}
+
+// unmaskedToday returns the output.TextDigest that each object of some sources has without masks. It does not parse a document that
+// has one of the known digests as it is, like those of Kustomize.
+func unmaskedToday(sources []*renderedApp, isKnown map[string]bool) map[string]bool {
+	digests := map[string]bool{}
+	for _, source := range sources {
+		for _, text := range source.output.Texts {
+			for _, part := range yamltext.Split(text.Content) {
+				digest := output.TextDigest(part)
+				digests[digest] = true
+				if isKnown[digest] {
+					continue
+				}
+				objects, _ := manifest.Objects([]manifest.Text{{Content: part}}) // validate reports a document that is no object.
+				for _, o := range objects {
+					digests[digestOf(o.Tree)] = true
+				}
+			}
+		}
+	}
+	return digests
 }
 
 // printedToday returns the output.TextDigest of each object that kubectl apl render prints for the app's Application.
@@ -150,13 +206,8 @@ func sourceForNew(sources []*renderedApp) *renderedApp {
 
 // wantedOf returns those of the saved objects that differ from the rendered ones.
 func (r ApplyRequest) wantedOf(ctx context.Context, applied []appliedObject) (wanted []wantedObject, _ error) {
-	var renamed []string
 	masked := map[*renderedApp][]manifest.ID{}
 	for _, a := range applied {
-		savedName, name := a.saved.ID.Name, a.target.Object.ID.Name
-		if savedName != name && savedName != workload.WithoutHash(a.saved.ID) { // The hash follows the data.
-			renamed = append(renamed, savedName, name)
-		}
 		if r.mayHaveMasks(a) {
 			masked[a.target.app] = append(masked[a.target.app], a.target.Object.ID)
 		}
@@ -165,11 +216,12 @@ func (r ApplyRequest) wantedOf(ctx context.Context, applied []appliedObject) (wa
 		app.exportAll(ctx, ids)
 	}
 	for _, a := range applied {
-		a.saved.text = strings.NewReplacer(renamed...).Replace(a.saved.text)
+		a.saved.text = a.target.app.withPresentHashes(ctx, a.saved.text)
 		w, err := r.wantedAsSaved(a)
 		if err != nil {
 			return nil, err
 		}
+		w.refusal = cmp.Or(w.refusal, w.copiedRandomValue(ctx))
 		if w.isNew || w.refusal != "" || w.replaced != nil || len(w.want.Fields()) > 0 {
 			wanted = append(wanted, w)
 		}
@@ -210,6 +262,7 @@ func (r ApplyRequest) wantedAsSaved(a appliedObject) (wantedObject, error) {
 	if err != nil {
 		return w, err
 	}
+	w.want.After = t.withComputedChecksums(w.want.After)
 	w.want.Shown = nil // The masks of a render lack the random fields.
 	w.isOutdated = !isCurrent
 	if t.isSecret() && (w.replaced != nil || len(w.want.Fields()) > 0) {

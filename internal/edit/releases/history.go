@@ -106,7 +106,7 @@ func (h *History) add(ctx context.Context, t transition, request Request, found 
 	if request.Path != "" {
 		entry.Effect = entry.only(request.Path)
 	}
-	isLeftOut := entry.Arrived.Before(request.Since) || (request.Path != "" && entry.isEmpty())
+	isLeftOut := request.Path != "" && entry.isEmpty()
 	if isLeftOut || ctx.Err() != nil {
 		return ctx.Err()
 	}

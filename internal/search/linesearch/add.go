@@ -64,7 +64,7 @@ func (s state) fileFor(folder string, object map[string]any) (string, error) {
 		owner = files[i]
 	}
 	if s.access(owner) > Joint {
-		return "", fmt.Errorf("%s is not the app's own; to change it for all apps that read it, add --file %[1]s", owner)
+		return "", fmt.Errorf("%s would list it, but is not the app's own, or --file names another file; apply the new object by itself, with --file %[1]s", owner)
 	}
 	name := kubefields.NestedString(s.withoutAffixes(object), "metadata", "name")
 	stem := notInFileName.ReplaceAllString(strings.ToLower(kubefields.NestedString(object, "kind")+"-"+name), "-")

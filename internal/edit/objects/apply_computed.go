@@ -1,0 +1,79 @@
+package objects
+
+import (
+	"context"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appdiff"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/random"
+	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
+)
+
+// This file keeps what a render computes out of the objects that a user has saved: hashes, checksums and random values.
+
+// hashedName matches a name that can end in the hash of a generator.
+var hashedName = regexp.MustCompile(`[a-z0-9][a-z0-9.-]*-` + kustomize.NameHash + `\b`)
+
+// withPresentHashes returns a text in which each name of a generated object has the hash that the app renders today.
+func (r *renderedApp) withPresentHashes(ctx context.Context, text string) string {
+	return hashedName.ReplaceAllStringFunc(text, func(name string) string {
+		stem, _, _ := strings.CutLast(name, "-")
+		for _, generated := range r.generatedNames(ctx) {
+			if workload.WithoutHash(generated.ID) == stem {
+				return generated.Name
+			}
+		}
+		return name
+	})
+}
+
+// withComputedChecksums returns a wanted object with today's value of each checksum that a chart computes. A saved one is that of
+// other data, and an override would keep the pods from restarting.
+func (t Target) withComputedChecksums(wanted map[string]any) map[string]any {
+	charts := t.app.KustomizedCharts()
+	if t.app.Chart != nil {
+		charts = []appedit.App{t.app.App}
+	}
+	for _, c := range treediff.Changes(t.Object.Tree, wanted) {
+		if len(charts) == 0 || !appdiff.IsChecksum(c.Path, c.Before, c.After) {
+			continue
+		}
+		isTyped := func(chart appedit.App) bool {
+			return strings.Contains(phrase.JSON(chart.Supplied()), fmt.Sprint(c.Before))
+		}
+		restored, err := valuesedit.ItemEdit{Operation: valuesedit.Set, Path: c.Path, Value: c.Before}.Apply(wanted)
+		if err == nil && !slices.ContainsFunc(charts, isTyped) {
+			wanted = restored
+		}
+	}
+	return wanted
+}
+
+// copiedRandomValue returns a refusal if a wanted field has the stand-in of a random value of the app, or else "".
+func (w wantedObject) copiedRandomValue(ctx context.Context) finding.Advice {
+	fields := w.want.Fields()
+	if w.app.Chart == nil || len(fields) == 0 {
+		return ""
+	}
+	noise, _ := random.Fields(ctx, w.app.output.Render, w.app.output.Output) // The preview reports a render that fails.
+	for _, field := range fields {
+		for _, leaf := range itempath.Leaves(map[string]any{"": field.After}, nil) {
+			text, isText := leaf.Value.(string)
+			if isText && slices.ContainsFunc(noise, func(d manifest.Difference) bool { return d.Before == any(text) }) {
+				return finding.Prose(w.app.shownPath(field.Path) + " has the stand-in of a random value, which anyone can compute; leave that field out")
+			}
+		}
+	}
+	return ""
+}
