@@ -36,7 +36,7 @@ func BenchmarkPatch(b *testing.B) {
 }
 
 // BenchmarkApply compares the CPU time of apply for a whole render, in which one field has changed, with that of the patch that
-// makes the same change. The large apps have 300 further objects.
+// makes the same change. Each app has 20 commits, and the large ones have 300 further objects.
 //
 //bench:bound
 func BenchmarkApply(b *testing.B) {
@@ -57,6 +57,13 @@ func BenchmarkApply(b *testing.B) {
 			b.Run(name+layout, func(b *testing.B) {
 				repo := gittest.NewWith(b, files)
 				repo.Git(b, "remote", "add", "origin", teamRepoURL)
+				for release := range 20 { // apply reads these commits.
+					for file, text := range files {
+						if strings.Contains(text, "v2") {
+							repo.Commit(b, map[string]string{file: text + fmt.Sprintf("# release %d\n", 100+release)})
+						}
+					}
+				}
 				rendered, _ := cpuOf(b, "../bin/kubectl-apl", "render", "prod", "--repo", repo.Dir)
 				file := filepath.Join(b.TempDir(), "objects.yaml")
 				fixture.Check(b, os.WriteFile(file, bytes.Replace(rendered, []byte("shop:v2"), []byte("shop:v3"), 1), 0o600))

@@ -257,7 +257,7 @@ func hasConstant(t *testing.T, r *platformRepo, report, text string) bool {
 	return strings.Contains(lines[fixture.Must(strconv.Atoi(place[2]))-1], text)
 }
 
-// The unchanged render of every recorded app is nothing to do, also without its comments.
+// The unchanged render of every recorded app is nothing to do.
 func TestApplyOnARealPlatform(t *testing.T) {
 	r, run := realPlatform(t)
 	folders := fixture.Must(filepath.Glob(r.path("env/values/*/*")))
@@ -270,11 +270,9 @@ func TestApplyOnARealPlatform(t *testing.T) {
 			t.Logf("%s is left out", app)
 			continue
 		}
-		for _, text := range []string{rendered, regexp.MustCompile(`(?m)^# Base: .*\n`).ReplaceAllString(rendered, "")} {
-			r.write(t, file, text)
-			if out := run(plugin.ExitDone, "apply", "-f", file, "--app", app); !strings.Contains(out, "Nothing to do.") {
-				t.Errorf("%s would change:\n%.2000s", app, out)
-			}
+		r.write(t, file, rendered)
+		if out := run(plugin.ExitDone, "apply", "-f", file); !strings.Contains(out, "Nothing to do.") {
+			t.Errorf("%s would change:\n%.2000s", app, out)
 		}
 	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -83,7 +84,19 @@ func (o *applyOptions) run(ctx context.Context, _ []string) error {
 		return finding.Errorf("the objects are of %d apps; start from the output of %s", len(manifests.Apps), finding.Command("kubectl apl render", app))
 	}
 	o.identity = phrase.JSON([]any{"apply", o.argo.apps, repo.File, manifests.Digest()})
-	edits, err := objects.Apply(ctx, repo, objects.ApplyRequest{EditRequest: o.editRequest(), Manifests: manifests})
+	var opened []pastApps
+	request := objects.ApplyRequest{EditRequest: o.editRequest(), Manifests: manifests}
+	request.OpenPast = func(ctx context.Context) (releases.Request, error) {
+		past, err := o.withoutWarnings().openPast(ctx, o.argo.apps...)
+		if err == nil {
+			opened = append(opened, past)
+		}
+		return past.Request, err
+	}
+	edits, err := objects.Apply(ctx, repo, request)
+	for _, past := range opened {
+		past.Close()
+	}
 	if err != nil {
 		return err
 	}

@@ -16,8 +16,6 @@ type evaluation struct {
 	wanted  []wantedObject
 	// missed holds what is known to be missed before the search.
 	missed []appedit.MissedField
-	// passedOver names the objects of a file that differ from the rendered ones, and are not wanted.
-	passedOver []string
 }
 
 // askedBy returns the appedit.Asked of a function that evaluates a command.

@@ -1,6 +1,7 @@
 package objects
 
 import (
+	"crypto/sha256"
 	"fmt"
 	"regexp"
 	"slices"
@@ -20,15 +21,12 @@ import (
 // MaxManifestsSize limits the bytes of all files of kubectl apl apply.
 const MaxManifestsSize = values.MaxSize
 
-// Manifests holds the documents that a user has saved. Only those that differ from what kubectl apl render has printed are parsed.
+// Manifests holds the documents that a user has saved.
 type Manifests struct {
 	// Apps holds the names of the apps whose render the documents come from, as far as their comments say.
 	Apps []string
 
 	documents []savedDocument
-	// bases holds the output.TextDigest of each printed object by its output.ObjectDigest. isPrinted holds all those TextDigests.
-	bases     map[string]string
-	isPrinted map[string]bool
 	size      int
 }
 
@@ -46,11 +44,8 @@ func (m *Manifests) Add(file string, content []byte) error {
 	if m.size > MaxManifestsSize {
 		return fmt.Errorf("%s: the files have more than %d MiB; apply fewer objects at once", file, MaxManifestsSize>>20)
 	}
-	if m.bases == nil {
-		m.bases, m.isPrinted = map[string]string{}, map[string]bool{}
-	}
 	for _, d := range splitDocuments(file, content) {
-		m.readComments(d.text)
+		m.noteApp(d.text)
 		if err := m.add(d); err != nil {
 			return err
 		}
@@ -62,11 +57,12 @@ func (m *Manifests) Add(file string, content []byte) error {
 func (m *Manifests) IsEmpty() bool { return len(m.documents) == 0 }
 
 // Digest identifies the objects.
-func (m *Manifests) Digest() (digest string) {
+func (m *Manifests) Digest() string {
+	sum := sha256.New()
 	for _, d := range m.documents {
-		digest += output.TextDigest(d.text)
+		fmt.Fprintln(sum, bodyOf(d.text))
 	}
-	return digest
+	return fmt.Sprintf("%x", sum.Sum(nil))
 }
 
 // splitDocuments returns the documents of a file that have more than comments.
@@ -85,33 +81,30 @@ func splitDocuments(file string, content []byte) (documents []savedDocument) {
 // lineWithContent matches a line that is neither empty nor a comment.
 var lineWithContent = regexp.MustCompile(`(?m)^[ \t]*[^\s#]`)
 
-// readComments notes the app and the bases that kubectl apl render has printed before an object.
-func (m *Manifests) readComments(text string) {
-	for line := range strings.Lines(text) {
-		if bases, isBase := strings.CutPrefix(line, output.BaseLine); isBase {
-			m.addBases(bases)
-		}
+// bodyOf returns the YAML of a document, without the comments before it and the spaces after it.
+func bodyOf(text string) string {
+	start := lineWithContent.FindStringIndex(text)
+	if start == nil {
+		return ""
+	}
+	return strings.TrimRight(text[start[0]:], " \n")
+}
+
+// noteApp notes the app that kubectl apl render has named before an object.
+func (m *Manifests) noteApp(text string) {
+	for line := range strings.Lines(text[:lineWithContent.FindStringIndex(text)[0]]) {
 		if app, isApp := strings.CutPrefix(strings.TrimSpace(line), output.AppLine); isApp && !slices.Contains(m.Apps, app) {
 			m.Apps = append(m.Apps, app)
 		}
-		if lineWithContent.MatchString(line) {
-			return
-		}
 	}
 }
 
-func (m *Manifests) addBases(bases string) {
-	for base := range strings.FieldsSeq(bases) {
-		if object, text, isBase := strings.Cut(base, "-"); isBase {
-			m.bases[object] = text
-			m.isPrinted[text] = true
-		}
-	}
-}
+// listKind matches the kind of a List in YAML or JSON. It can match inside another object too.
+var listKind = regexp.MustCompile(`kind"?: *["']?\w*List\b`)
 
 // add adds a document, or the items of a List.
 func (m *Manifests) add(d savedDocument) error {
-	if m.isPrinted[output.TextDigest(d.text)] || !strings.Contains(d.text, "items") {
+	if !strings.Contains(d.text, "List") || !listKind.MatchString(d.text) { // The pattern alone is slow.
 		m.documents = append(m.documents, d)
 		return nil
 	}
@@ -124,7 +117,6 @@ func (m *Manifests) add(d savedDocument) error {
 		m.documents = append(m.documents, d)
 		return nil
 	}
-	m.addBases(kubefields.NestedString(parsed.Values, "metadata", "resourceVersion"))
 	for i, item := range items {
 		text, err := helmengine.ToYAML(item)
 		if err != nil {
@@ -170,12 +162,8 @@ type savedObject struct {
 	manifest.Object
 }
 
-// parseObjects parses some documents. It leaves out those that are, apart from their form, among some output.TextDigests.
-func parseObjects(documents []savedDocument, isKnown map[string]bool) (objects []savedObject, _ error) {
+func parseObjects(documents []savedDocument) (objects []savedObject, _ error) {
 	for _, d := range documents {
-		if isKnown[output.TextDigest(d.text)] {
-			continue
-		}
 		parsed, err := d.parse()
 		if err != nil {
 			return nil, err
@@ -191,15 +179,7 @@ func parseObjects(documents []savedDocument, isKnown map[string]bool) (objects [
 			return nil, fmt.Errorf("%s: this is no Kubernetes object; give it apiVersion, kind and metadata.name", d.place())
 		}
 		id.Group = schema.FromAPIVersionAndKind(version, id.Kind).Group
-		if len(isKnown) == 0 || !isKnown[digestOf(tree)] {
-			objects = append(objects, savedObject{savedDocument: d, Object: manifest.Object{ID: id, Tree: tree}})
-		}
+		objects = append(objects, savedObject{savedDocument: d, Object: manifest.Object{ID: id, Tree: tree}})
 	}
 	return objects, nil
-}
-
-// digestOf returns the output.TextDigest that an object has as kubectl apl render prints it, if that masks nothing.
-func digestOf(tree map[string]any) string {
-	text, _ := helmengine.ToYAML(tree) // Parsed YAML can be written again.
-	return output.TextDigest(text)
 }

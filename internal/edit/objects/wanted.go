@@ -30,8 +30,8 @@ type wantedObject struct {
 	refusal finding.Advice
 	// replaced is a masked field to which the saved text gives another value, or nil.
 	replaced treediff.Path
-	// isNew is true if the app lacks the object. isOutdated is true if git has changed it since the user has rendered it.
-	isNew, isOutdated bool
+	// isNew is true if the app lacks the object.
+	isNew bool
 	// isMerged is true if a strategic merge has chosen the places of the wanted list items.
 	isMerged bool
 	// isPromoted is true if the wanted images have their tags from another app, or from another commit.

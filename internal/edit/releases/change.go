@@ -151,7 +151,7 @@ func (i *Inverse) merge(o objectChange, now map[string]any) {
 		}
 	}
 	merged, conflicts := treediff.Apply(edits, now)
-	conflicts = slices.DeleteFunc(conflicts, func(c treediff.Conflict) bool { return c.Cause == treediff.Narrowed }) // Later items stay.
+	conflicts = withoutNarrowed(conflicts)
 	for _, conflict := range conflicts {
 		i.Conflicts = append(i.Conflicts, Conflict{ID: o.id, Path: conflict.Path})
 	}
@@ -159,6 +159,11 @@ func (i *Inverse) merge(o objectChange, now map[string]any) {
 	if len(conflicts) == 0 && !values.Equal(whole, now) {
 		i.Wanted = append(i.Wanted, Wanted{ID: o.id, Tree: kubefields.NestedMap(whole), WithoutChecksums: kubefields.NestedMap(merged)})
 	}
+}
+
+// withoutNarrowed leaves out the conflicts that only mean that a list has got further items, which can stay.
+func withoutNarrowed(conflicts []treediff.Conflict) []treediff.Conflict {
+	return slices.DeleteFunc(conflicts, func(c treediff.Conflict) bool { return c.Cause == treediff.Narrowed })
 }
 
 // Stray returns an object in which a render differs from today's objects with the wanted ones in their place. It reports false if

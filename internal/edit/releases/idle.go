@@ -9,6 +9,7 @@ import (
 	"github.com/aymanbagabas/go-udiff"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 )
 
@@ -73,9 +74,9 @@ func (w *walker) lengthOfRun(ctx context.Context) (int, error) {
 			return length, err
 		}
 		if inApplication == nil {
-			inApplication = wordsOf(strings.ReplaceAll(phrase.JSON(w.later.pair.After.Tree), `\n`, " "))
+			inApplication = wordsOfValue(w.later.pair.After.Tree)
 		}
-		hunks, areKnown := w.hunksOf(ctx, w.queue[length])
+		hunks, areKnown := hunksOf(ctx, w.blobs, w.queue[length])
 		isLikely := slices.ContainsFunc(hunks, func(h hunk) bool { return h.bringsOnly(inApplication) })
 		if !areKnown || isLikely || slices.ContainsFunc(hunks, newer.takeBack) {
 			return length, nil
@@ -92,19 +93,22 @@ type hunk struct {
 }
 
 // hunksOf returns what a commit does to its files. It reports false if one cannot be read, or is added or removed as a whole.
-func (w *walker) hunksOf(ctx context.Context, step history.Step) (hunks []hunk, areKnown bool) {
+func hunksOf(ctx context.Context, blobs *gitcmd.Blobs, step history.Step) (hunks []hunk, areKnown bool) {
+	areKnown = true
 	for _, file := range step.Files {
 		if file.Before == "" || file.After == "" {
-			return nil, false
+			areKnown = false
+			continue
 		}
-		before, errBefore := w.blobs.Read(ctx, file.Before, maxComparedFile)
-		after, errAfter := w.blobs.Read(ctx, file.After, maxComparedFile)
+		before, errBefore := blobs.Read(ctx, file.Before, maxComparedFile)
+		after, errAfter := blobs.Read(ctx, file.After, maxComparedFile)
 		if errBefore != nil || errAfter != nil {
-			return nil, false
+			areKnown = false
+			continue
 		}
 		hunks = append(hunks, hunksBetween(file.Path, string(before), string(after))...)
 	}
-	return hunks, true
+	return hunks, areKnown
 }
 
 func hunksBetween(file, before, after string) (hunks []hunk) {
@@ -145,6 +149,11 @@ func wordsOf(text string) map[string]bool {
 		words[found] = true
 	}
 	return words
+}
+
+// wordsOfValue returns the words in the keys and the scalars of a value, which can be absent.
+func wordsOfValue(value any) map[string]bool {
+	return wordsOf(strings.ReplaceAll(phrase.JSON(value), `\n`, " "))
 }
 
 // changedLines holds the lines that some commits add or remove.

@@ -13,10 +13,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
-// YAML returns a document of an app with a separator, and with comments that name its origin and its bases.
+// AppLine starts the comment that names the app of a document.
+const AppLine = "# App: "
+
+// YAML returns a document of an app with a separator, and with comments that name its origin.
 func (a App) YAML(d Document) string {
 	head := fmt.Sprintf("---\n%s%s\n# Source: %s\n", AppLine, finding.OneLine(a.Name), finding.OneLine(d.Source))
-	head += BaseLine + strings.Join(d.Bases(), " ") + "\n"
 	if d.StandIns != nil {
 		head += "# Stand-ins for random values, not to be applied: " + finding.OneLine(strings.Join(d.StandIns, ", ")) + "\n"
 	}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
@@ -16,23 +15,14 @@ import (
 type ObjectList struct {
 	APIVersion string           `json:"apiVersion"`
 	Kind       string           `json:"kind"`
-	Metadata   ListMeta         `json:"metadata"`
 	Items      []map[string]any `json:"items"`
-}
-
-// ListMeta is the metadata of an ObjectList.
-type ListMeta struct {
-	// ResourceVersion has the bases of the items, with spaces between them.
-	ResourceVersion string `json:"resourceVersion"`
 }
 
 // ListObjects returns the objects of some apps, with the masks of their texts.
 func ListObjects(apps []App) (*ObjectList, error) {
 	list := &ObjectList{APIVersion: "v1", Kind: "List", Items: []map[string]any{}}
-	var bases []string
 	for _, a := range apps {
 		for _, d := range a.Documents {
-			bases = append(bases, d.Bases()...)
 			objects, err := d.Objects()
 			if err != nil {
 				return nil, fmt.Errorf("%s: %w", a.Name, err)
@@ -42,7 +32,6 @@ func ListObjects(apps []App) (*ObjectList, error) {
 			}
 		}
 	}
-	list.Metadata.ResourceVersion = strings.Join(bases, " ")
 	return list, nil
 }
 

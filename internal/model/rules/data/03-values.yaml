@@ -233,9 +233,9 @@ rules:
 - id: apply-overwrites
   severity: warning
   class: harm
-  meaning: a file takes back what git has changed since its render
-  cause: An object of `apply -f` has changed in git since the file was rendered, so the file has its earlier values.
-  fix: Render the app again, and make your change in that output. Confirm only if you want the object exactly as the file has it.
+  meaning: a file takes back a recent commit
+  cause: An object of `apply -f` gives a field the value that it had before a recent commit. Mostly, the file was rendered before that commit.
+  fix: Render the app again, and make your change in that output. If you mean to go back, confirm.
   example: |-
     kubectl apl render wiki > objects.yaml
 
