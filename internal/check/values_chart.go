@@ -3,7 +3,6 @@ package check
 import (
 	"context"
 	"errors"
-	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
@@ -61,9 +60,8 @@ func (c *valueCheck) chart(ctx context.Context, managed, custom *values.Document
 // dependencies reports subcharts that are not available, or that Argo CD would not get.
 func (c *valueCheck) dependencies(source argocd.Source) {
 	f, missing, caveat := c.atChart(source), c.loaded.Incomplete(), c.loaded.Caveat()
-	if caveat != "" {
-		cause, next, _ := strings.Cut(caveat, "; ")
-		f.Message, f.Next = cause, finding.Prose(next)
+	if caveat != nil {
+		f.Message, f.Next = finding.Split(caveat)
 		c.add(ruleDependencies, finding.Warning, f)
 	}
 	if errors.Is(missing, chart.ErrUnfit) {

@@ -1,6 +1,7 @@
 package preview
 
 import (
+	"errors"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
@@ -83,7 +84,7 @@ func reportClusters(apps *graph.Graph, report *result.Report, pairs []*graph.Pai
 		})
 		switch {
 		case unread != "" && listed >= 0:
-			report.Apps[listed].Reason = unread
+			report.Apps[listed].SetReason(errors.New(unread))
 			report.Apps[listed].Cause = result.CauseGenerator
 			continue
 		case unread != "":
@@ -91,7 +92,7 @@ func reportClusters(apps *graph.Graph, report *result.Report, pairs []*graph.Pai
 		case !isQuiet, listed >= 0:
 			continue
 		case p.After.AssumesClusters() && p.After.MayReachOtherClusters():
-			entry.Reason = graph.ClustersError("its apps for clusters that are not known may read a changed file").Error()
+			entry.SetReason(graph.ClustersError("its apps for clusters that are not known may read a changed file"))
 		default:
 			continue
 		}

@@ -16,6 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -244,7 +245,9 @@ func (c *description) onlyDocumentationChanges() bool {
 // leaveOut records err as the reason why the app's objects are unknown. If no other difference has been found, so that the
 // result is still Same, it sets the result to fallback.
 func (c *description) leaveOut(err error, fallback result.Result) {
-	c.Reason = c.mask.Hide(err.Error())
+	c.SetReason(err)
+	c.MaskReason(c.mask.Hide)
+	c.SharedReason = source.SharedReason(err)
 	c.Cause = graph.CauseOf(err)
 	if c.Result == result.Same {
 		c.Result = fallback

@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // entries returns the results that the report lists.
@@ -68,7 +69,9 @@ func unrendered(p *graph.Pair, changed *changeset.Changes, detector *secret.Dete
 		entry.Result = result.NotCompared
 		entry.Cause = result.CauseUnavailable
 		entry.IsUnavailable = true
-		entry.Reason = fmt.Sprintf("%s matches no remote, but the app's files changed here; pass --repo-map %[1]s=. if it is this repo", argocd.RedactURL(url))
+		url = argocd.RedactURL(url)
+		cause := errors.New(url + " matches no remote, but the app's files changed here")
+		entry.SetReason(finding.WithNext(cause, finding.Advicef("pass --repo-map %s=. if it is this repo", url)))
 		return entry, true
 	}
 	n := p.After
@@ -101,7 +104,8 @@ func unrendered(p *graph.Pair, changed *changeset.Changes, detector *secret.Dete
 	}
 	entry := entryOf(p)
 	entry.Result = result.NotCompared
-	entry.Reason = mask.Find(detector, n.Tree).Hide(err.Error())
+	entry.SetReason(err)
+	entry.MaskReason(mask.Find(detector, n.Tree).Hide)
 	entry.Cause = graph.CauseOf(err)
 	entry.IsBystander = !n.HasChangeInScope()
 	entry.Untouched = !n.MayBeReached() && (hidden == nil || !changed.AnyDeployable())

@@ -66,7 +66,7 @@ func (c *description) failure(ctx context.Context, err error) finding.Finding {
 	}
 	if before := c.Before.Failed; before != nil && !graph.IsSkipped(before) {
 		if c.FailsInBase {
-			f.Message += baseline.FailsInBase
+			return f.WithRemark("it fails in the base too")
 		}
 		return f
 	}

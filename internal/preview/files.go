@@ -61,7 +61,8 @@ func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[s
 // unrenderedGuesses returns an entry for each assumed app that does not render without its Application.
 func unrenderedGuesses(failed map[string]error) (entries []result.App) {
 	for _, name := range slices.Sorted(maps.Keys(failed)) {
-		entry := unowned(name, fmt.Sprintf("its Application is not in git; pass that with -f (%v)", failed[name]))
+		entry := unowned(name, "")
+		entry.SetReason(finding.WithNext(errors.New("its Application is not in git"), finding.Advicef("pass that with -f (%v)", failed[name])))
 		entry.IsAssumed = true
 		entries = append(entries, entry)
 	}

@@ -68,7 +68,7 @@ func (c *description) noteIdleTemplates(files []string) {
 	const cause, next = "the changed lines render nothing with the assumed values", "pass the real Application with -f"
 	if c.Result == result.Same {
 		const few = 10
-		c.leaveOut(fmt.Errorf("%s, in %s; %s", cause, phrase.List(files, few), next), result.NotCompared)
+		c.leaveOut(finding.WithNext(fmt.Errorf("%s, in %s", cause, phrase.List(files, few)), next), result.NotCompared)
 		return
 	}
 	for _, file := range files {
@@ -81,7 +81,8 @@ func (c *description) noteIdleTemplates(files []string) {
 func (c *description) doubtIdleValues() {
 	hasMadeUpValue := func(r *rendered.Release) bool { return appset.UnknownPart.MatchString(phrase.JSON(r.Values)) }
 	if c.Result == result.Same && len(c.Values) > 0 && slices.ContainsFunc(c.After.Releases, hasMadeUpValue) {
-		c.leaveOut(errors.New("the changed values have no effect with made-up parameters of its generator; pass a real Application with -f"), result.NotCompared)
+		cause := errors.New("the changed values have no effect with made-up parameters of its generator")
+		c.leaveOut(finding.WithNext(cause, "pass a real Application with -f"), result.NotCompared)
 		c.Cause = result.CauseGenerator
 	}
 }

@@ -2,6 +2,7 @@ package preview
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -14,6 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/settingschange"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -94,11 +96,12 @@ func (p *platform) addTo(report *result.Report, pairs []*graph.Pair) {
 
 // unknownRelease returns the entry of a deleted release that is not in git.
 func unknownRelease(d settingschange.Deletion) result.App {
-	return result.App{
-		Name: d.ID.String(), Application: d.ID.Name(), File: d.File, Line: d.Line, Result: result.Removed,
-		Cause: result.CauseOperator, Reason: "its objects are not in git; pass --helmfile with a clone of apl-core",
+	entry := result.App{
+		Name: d.ID.String(), Application: d.ID.Name(), File: d.File, Line: d.Line, Result: result.Removed, Cause: result.CauseOperator,
 		Risks: []syncrisk.Risk{{Kind: syncrisk.DataLoss, Detail: "all that it deployed, which git does not have", Condition: d.Condition}},
 	}
+	entry.SetReason(finding.WithNext(errors.New("its objects are not in git"), "pass --helmfile with a clone of apl-core"))
+	return entry
 }
 
 // deletionNotes returns a sentence for each setting that makes the operator delete releases.

@@ -239,7 +239,7 @@ func withDoubtOfRepo(a result.App, n *graph.Node) result.App {
 		doubt = n.OtherURL()
 	}
 	if doubt != nil {
-		a.Reason = doubt.Error()
+		a.SetReason(doubt)
 	}
 	if n.ChangesUnderOtherURL() {
 		a.Cause = result.CauseUnavailable
@@ -282,8 +282,7 @@ func (c *description) findingsWithSubjects(ctx context.Context, a result.App) (f
 }
 
 func notChecked(a result.App, mayLackCharts bool) finding.Finding {
-	cause, next, _ := strings.Cut(a.Reason, "; ")
-	f := finding.Finding{Rule: ruleUnchecked, Severity: finding.Warning, Message: "not checked: " + cause, Next: finding.Prose(next)}
+	f := finding.Finding{Rule: ruleUnchecked, Severity: finding.Warning, Message: "not checked: " + a.Why(), Next: a.Next}
 	if a.Cause == result.CauseUnavailable && !mayLackCharts {
 		f.Rule = ruleUnavailable
 		f.Severity = finding.Error

@@ -17,6 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // maxReleaseName is Helm's limit, in characters.
@@ -150,13 +151,15 @@ func (s *loading) releaseName() string { return cmp.Or(s.options.Helm.ReleaseNam
 func (s *loading) checkHelmOptions() error {
 	switch name, version := s.releaseName(), s.options.Helm.Version; {
 	case version == "v4" && !s.loader.ArgoCD.Has(argoversion.HelmVersion4):
-		return fmt.Errorf("%s.helm.version must be v3 in Argo CD %s; remove it, or name a newer Argo CD with --argocd-version", s.At, s.loader.ArgoCD)
+		return finding.WithNext(fmt.Errorf("%s.helm.version must be v3 in Argo CD %s", s.At, s.loader.ArgoCD),
+			"remove it, or name a newer Argo CD with --argocd-version")
 	case !slices.Contains([]string{"", "v3", "v4"}, version):
-		return fmt.Errorf("%s.helm.version must be v3, or v4 since Argo CD 3.5; remove it", s.At)
+		return finding.WithNext(fmt.Errorf("%s.helm.version must be v3, or v4 since Argo CD 3.5", s.At), "remove it")
 	case strings.Contains(name, "{{"):
 		return Unsupported("a template in helm.releaseName is not supported")
 	case len(name) > maxReleaseName || len(validation.IsDNS1123Subdomain(name)) > 0:
-		return fmt.Errorf("the release name %q is not a DNS name of at most %d characters, so Helm refuses it; set helm.releaseName", name, maxReleaseName)
+		return finding.WithNext(fmt.Errorf("the release name %q is not a DNS name of at most %d characters, so Helm refuses it", name, maxReleaseName),
+			"set helm.releaseName")
 	}
 	return nil
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // ChartFile is the file that makes a folder a chart.
@@ -126,7 +127,7 @@ func (s *loading) tool() (string, error) {
 	slices.Sort(named)
 	switch {
 	case len(named) > 1:
-		return "", fmt.Errorf("%s has options for %s; Argo CD takes only one tool", s.At, strings.Join(named, " and "))
+		return "", finding.WithNext(fmt.Errorf("%s has options for %s", s.At, strings.Join(named, " and ")), "Argo CD takes only one tool")
 	case len(named) == 1:
 		return named[0], nil
 	case s.Chart != "", s.checkout.Files == nil:
@@ -156,7 +157,7 @@ func (s *loading) refuseLink() error {
 		return err
 	}
 	s.checkout.Chart()
-	return Unsupported("%s.path is a symbolic link, in which Argo CD may find no files; name the folder itself", s.At)
+	return finding.WithNext(Unsupported("%s.path is a symbolic link, in which Argo CD may find no files", s.At), "name the folder itself")
 }
 
 // substitute replaces the variables of Argo CD's build environment. An unknown one becomes empty.

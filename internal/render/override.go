@@ -7,6 +7,7 @@ import (
 
 	jsonpatch "github.com/evanphx/json-patch/v5"
 
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -34,7 +35,8 @@ func (s *loading) nameInstance() error {
 		s.instance = plain
 	case s.has(s.file(overrideFile(plain))):
 		s.instance = plain
-		return Unsupported("Argo CD reads %s only if it runs in the namespace %s; name its namespace with --namespace", overrideFile(plain), s.namespace)
+		return finding.WithNext(Unsupported("Argo CD reads %s only if it runs in the namespace %s", overrideFile(plain), s.namespace),
+			"name its namespace with --namespace")
 	}
 	return nil
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/jsonnet"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -94,7 +95,7 @@ func checkSpec(a *argocd.Application, sources []argocd.Source) error {
 	}
 	destination := kubefields.NestedMap(a.Object(), "spec", "destination")
 	if kubefields.NestedString(destination, "name") != "" && kubefields.NestedString(destination, "server") != "" {
-		return errors.New("spec.destination has both a name and a server; remove one")
+		return finding.WithNext(errors.New("spec.destination has both a name and a server"), "remove one")
 	}
 	refs := map[string]bool{}
 	for _, s := range sources {
@@ -129,7 +130,7 @@ func hasTagPrefix(a *argocd.Application, source argocd.Source) bool {
 // annotation is no string. It then fails the whole app. Render leaves this to its caller, since it parses no objects.
 func CheckAnnotations(object map[string]any) error {
 	if key, isInvalid := syncrules.InvalidAnnotation(object); isInvalid {
-		return fmt.Errorf("the annotation %q is not a string; put its value in quotes", key)
+		return finding.WithNext(fmt.Errorf("the annotation %q is not a string", key), "put its value in quotes")
 	}
 	return nil
 }

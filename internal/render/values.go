@@ -8,6 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -123,7 +124,8 @@ func mergeInAnyOrder(files []*values.Document, inline *values.Document, paramete
 		return nil, err
 	}
 	if err != nil || errSecond != nil || !values.Equal(first.Values, second.Values) {
-		return nil, Unsupported("some of helm.parameters or fileParameters overlap, and Argo CD applies them in random order; keep one of them")
+		return nil, finding.WithNext(Unsupported("some of helm.parameters or fileParameters overlap, and Argo CD applies them in random order"),
+			"keep one of them")
 	}
 	return first, nil
 }

@@ -110,3 +110,25 @@ func (c cause) meaning() string {
 	rule, _ := rules.Lookup(c.Rule)
 	return cmp.Or(rule.Meaning, c.Rule)
 }
+
+// Reason says why an app is left out of a result.
+type Reason struct {
+	App  string
+	Text finding.Advice
+	// Shared stands for Text beside the reasons of other apps that have the same Shared. It is "" if Text always has to be shown.
+	Shared string
+}
+
+// Reasons returns a line "APPS: REASON" for each cause, in the order of the reasons. The list function names the apps.
+func Reasons(reasons []Reason, list func(apps []string) string) (lines []finding.Advice) {
+	cause := func(r Reason) finding.Advice { return cmp.Or(finding.Prose(r.Shared), r.Text) }
+	for _, same := range group.By(reasons, cause) {
+		text := same[0].Text
+		if slices.ContainsFunc(same, func(r Reason) bool { return r.Text != text }) {
+			text = cause(same[0])
+		}
+		apps := Distinct(same, func(r Reason) string { return r.App })
+		lines = append(lines, finding.Prose(list(apps)+": ")+text)
+	}
+	return lines
+}

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"slices"
+	"strings"
 )
 
 // Severity is how serious a finding is.
@@ -36,8 +37,22 @@ type Finding struct {
 	OtherFile string `json:"-"`
 	// Lost names the object whose data a change deletes, as --accept-data-loss takes it. It is "" for any other finding.
 	Lost string `json:"-"`
+	// Remark is the end of Message that compares the finding with the base of a change, or "". See WithRemark.
+	Remark string `json:"-"`
 	// Secret is zero unless the finding is about a secret.
 	Secret Secret `json:"-"`
+}
+
+// WithRemark returns the finding with a remark in parentheses at the end of its message, in place of an earlier one. The empty
+// remark only removes that.
+func (f Finding) WithRemark(remark string) Finding {
+	f.Message = strings.TrimSuffix(f.Message, f.Remark)
+	f.Remark = ""
+	if remark != "" {
+		f.Remark = " (" + remark + ")"
+	}
+	f.Message += f.Remark
+	return f
 }
 
 // Secret holds the facts of a finding about a secret.

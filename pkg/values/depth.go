@@ -13,8 +13,11 @@ const (
 )
 
 func tooDeep(limit int) string {
-	return fmt.Sprintf("nested more than %d levels deep; flatten it, or store the deep part as a string", limit)
+	return fmt.Sprintf("nested more than %d levels deep", limit)
 }
+
+// flatten is the hint after tooDeep.
+const flatten = "flatten it, or store the deep part as a string"
 
 // checkDepth returns an *Error if the tree is nested deeper than the limit. The text is the tree's source, or "".
 func checkDepth(name, text string, tree map[string]any, limit int) error {
@@ -27,7 +30,7 @@ func checkDepth(name, text string, tree map[string]any, limit int) error {
 		doc.root = document.Content[0]
 	}
 	line, column := doc.Position(path)
-	return &Error{Name: name, Line: line, Column: column, Message: tooDeep(limit)}
+	return errorAt(name, line, column, "%s", tooDeep(limit)).withHint(flatten)
 }
 
 // pathBeyond returns the path of the first map or list, in sorted order, that exceeds the given nesting depth.

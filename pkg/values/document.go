@@ -12,6 +12,7 @@ import (
 
 	yamlv3 "go.yaml.in/yaml/v3"
 
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
@@ -83,7 +84,7 @@ func parse(name string, text []byte, above, limit int) (*Document, error) {
 	}
 	if unread > 0 && !doc.MoreDocuments {
 		doc.MoreDocuments = true
-		doc.Warnings = append(doc.Warnings, Warning{Line: unread, Column: 1, Message: "trailing content after the values; Helm ignores it"})
+		doc.Warnings = append(doc.Warnings, warningAt(unread, 1, "trailing content after the values", "Helm ignores it"))
 	}
 	return doc, nil
 }
@@ -183,7 +184,7 @@ func normalise(name string, text []byte) (string, error) {
 	}
 	clean := strings.TrimPrefix(string(text), "\ufeff")
 	if strings.HasPrefix(clean, "\ufeff") {
-		return "", errorAt(name, 1, 1, "two byte order marks at the start; remove them")
+		return "", errorAt(name, 1, 1, "two byte order marks at the start").withHint("remove them")
 	}
 	if strings.Count(clean, "\r") == strings.Count(clean, "\r\n") { // convert only if there is no lone CR
 		clean = strings.ReplaceAll(clean, "\r\n", "\n")
@@ -205,7 +206,8 @@ func encodingError(name, text string, err error) *Error {
 		}
 		text = text[size:]
 	}
-	return errorAt(name, line, column, "%s", err)
+	cause, next := finding.Split(err)
+	return errorAt(name, line, column, "%s", cause).withHint(next.String())
 }
 
 // otherBreaks are the line breaks of YAML 1.1 other than LF. Parsers count them, so their line numbers do not match a
@@ -245,7 +247,7 @@ func (d *Document) endFirstDocument(start int) {
 			content := strings.TrimSpace(strings.TrimLeft(d.lines[rest], "-."))
 			if content != "" && content[0] != '#' {
 				d.MoreDocuments = true
-				d.Warnings = append(d.Warnings, Warning{Line: rest + 1, Column: 1, Message: "extra YAML document; Helm 3 reads only the first"})
+				d.Warnings = append(d.Warnings, warningAt(rest+1, 1, "extra YAML document", "Helm 3 reads only the first"))
 				break
 			}
 		}

@@ -21,8 +21,22 @@ type Error struct {
 	Line    int
 	Column  int
 	Message string
+	// Hint is the end of Message that follows the cause, such as what to do, or "".
+	Hint string
 
 	err error
+}
+
+// Cause returns the message without its hint.
+func (e *Error) Cause() string { return strings.TrimSuffix(e.Message, "; "+e.Hint) }
+
+// withHint appends a hint to the message, unless the hint is empty.
+func (e *Error) withHint(hint string) *Error {
+	if hint != "" {
+		e.Message += "; " + hint
+		e.Hint = strings.TrimPrefix(e.Hint+"; "+hint, "; ")
+	}
+	return e
 }
 
 // ErrNoMap is wrapped by an Error if the text is a list or a scalar.
@@ -45,13 +59,18 @@ func (e *Error) Error() string {
 
 // Warning is a likely mistake that Helm accepts.
 type Warning struct {
-	Line    int
-	Column  int
-	Message string
+	Line   int
+	Column int
+	// Message is Cause, followed by what Helm does about it. A warning of Document.Renamed has no Cause.
+	Message, Cause string
 	// FirstLine is the line on which a duplicate key first occurs. It is 0 for any other warning.
 	FirstLine int
 	// LosesValue is true for a duplicate key whose first value the later one lacks.
 	LosesValue bool
+}
+
+func warningAt(line, column int, cause, effect string) Warning {
+	return Warning{Line: line, Column: column, Message: cause + "; " + effect, Cause: cause}
 }
 
 var (
@@ -67,7 +86,7 @@ var (
 // backquotes, maps printed in Go syntax, and alias names, since a password can begin with "*".
 func parserError(name, text string, err error, depthLimit int) *Error {
 	if at := conflictMarker.FindStringIndex(text); at != nil {
-		return errorAt(name, countLines(text[:at[0]]), 1, "unresolved merge conflict; keep one side, and remove the markers")
+		return errorAt(name, countLines(text[:at[0]]), 1, "unresolved merge conflict").withHint("keep one side, and remove the markers")
 	}
 	message := err.Error()
 	for _, wrapping := range []string{"error converting YAML to JSON: ", "error unmarshaling JSON: ", "while decoding JSON: ", "yaml: "} {
@@ -85,42 +104,44 @@ func parserError(name, text string, err error, depthLimit int) *Error {
 			out.Column = suspectColumn(text, out.Line, message)
 		}
 	}
+	var hint string
 	switch {
 	case strings.HasPrefix(message, "unsupported map key of type: %!s(<nil>)"), strings.HasPrefix(message, "unsupported map key of type: <nil>"):
-		message = "null key; Helm allows only strings, numbers and booleans as keys"
+		message, hint = "null key", "Helm allows only strings, numbers and booleans as keys"
 	case strings.HasPrefix(message, "unsupported map key"):
-		message = "unsupported key type; Helm allows only strings, numbers up to 63 bits and booleans"
+		message, hint = "unsupported key type", "Helm allows only strings, numbers up to 63 bits and booleans"
 	case strings.HasPrefix(message, "invalid map key"):
-		message = "a list or a map as a key; Helm allows only strings, numbers and booleans"
+		message, hint = "a list or a map as a key", "Helm allows only strings, numbers and booleans"
 	case strings.HasPrefix(message, "json: unsupported value"):
 		message = "Helm does not support infinite or NaN numbers"
 	case strings.HasPrefix(message, "json: cannot unmarshal"):
 		message, out.err = ErrNoMap.Error(), ErrNoMap
 	case strings.Contains(message, "exceeded max depth"):
-		message = tooDeep(depthLimit)
+		message, hint = tooDeep(depthLimit), flatten
 	case message == "found unexpected end of stream":
 		out.Line = cmp.Or(quoteLine(text), out.Line)
 		message, out.Column = "a quote on this line is not closed before the document ends", suspectColumn(text, out.Line, message)
 	case misindented.MatchString(message):
-		message += "; check the indentation, and the quotes above"
+		hint = "check the indentation, and the quotes above"
 	default:
 		message = quotedValue.ReplaceAllString(message, "(a value)")
 	}
 	if anchor := namedAnchor.FindStringSubmatch(message); anchor != nil {
 		out.Line, out.Column = placeOf(text, "*"+anchor[1])
-		message = strings.Replace(message, "'"+anchor[1]+"' ", "", 1) + `; a string that starts with "*" needs quotes`
+		message = strings.Replace(message, "'"+anchor[1]+"' ", "", 1)
+		hint = `a string that starts with "*" needs quotes`
 	}
 	out.Message = message
 	if out.Line == 0 {
 		out.Line, out.Column = suspectPlace(text, message)
 	}
 	if message == noToken && strings.HasPrefix(lineOf(text, out.Line)[max(out.Column-1, 0):], "\t") {
-		out.Message = "found a tab; YAML requires spaces"
+		out.Message, hint = "found a tab", "YAML requires spaces"
 	}
+	out = out.withHint(hint)
 	for line := max(out.Line-1, 1); line <= out.Line+1; line++ { // the parser can be off by one line
 		if pasted := yamltext.Pasted(strings.Trim(lineOf(text, line), " ")); pasted != "" {
-			out.Message += fmt.Sprintf("; on line %d %s", line, pasted)
-			break
+			return out.withHint(fmt.Sprintf("on line %d %s", line, pasted))
 		}
 	}
 	return out

@@ -204,14 +204,15 @@ func (d *Document) checkMapping(n *yamlv3.Node) error {
 			if len(d.Warnings) == maxWarnings {
 				continue
 			}
-			message := fmt.Sprintf("duplicate key on lines %d and %d; Helm uses only the last", before.line+d.above, key.Line+d.above)
-			d.Warnings = append(d.Warnings, Warning{
-				Line: key.Line, Column: key.Column, Message: message,
-				FirstLine: before.line + d.above, LosesValue: isLostIn(before.value, n.Content[i+1]),
-			})
+			cause := fmt.Sprintf("duplicate key on lines %d and %d", before.line+d.above, key.Line+d.above)
+			warning := warningAt(key.Line, key.Column, cause, "Helm uses only the last")
+			warning.FirstLine = before.line + d.above
+			warning.LosesValue = isLostIn(before.value, n.Content[i+1])
+			d.Warnings = append(d.Warnings, warning)
 		default:
-			return errorAt(d.Name, key.Line, key.Column,
-				"duplicate key with different types on lines %d and %d; remove one, or Helm picks at random", before.line+d.above, key.Line+d.above)
+			const format = "duplicate key with different types on lines %d and %d"
+			err := errorAt(d.Name, key.Line, key.Column, format, before.line+d.above, key.Line+d.above)
+			return err.withHint("remove one, or Helm picks at random")
 		}
 	}
 	return nil

@@ -45,15 +45,15 @@ func TestParse(t *testing.T) {
 		"MergeKey":         {reason: "a merge key brings what its own keys below it do not say", text: "a: &x {b: 1, c: 2}\nd:\n  <<: *x\n  c: 3\n", want: tree{"a": tree{"b": json.Number("1"), "c": json.Number("2")}, "d": tree{"b": json.Number("1"), "c": json.Number("3")}}},
 		"MergeKeyBelow":    {reason: "Helm's parser merges where the merge key stands: it wins over keys above it", text: "a: &x {c: 2}\nd:\n  c: 3\n  <<: *x\n", want: tree{"a": tree{"c": json.Number("2")}, "d": tree{"c": json.Number("2")}}},
 		"QuotedMergeKey":   {reason: "in quotes << is a key like any other", text: "\"<<\": {a: 1}\n", want: tree{"<<": tree{"a": json.Number("1")}}},
-		"SecondDocument":   {reason: "Helm 3 reads the first document", text: "a: 1\n---\nb: 2\n", want: tree{"a": json.Number("1")}, warnings: []Warning{{3, 1, "extra YAML document; Helm 3 reads only the first", 0, false}}},
+		"SecondDocument":   {reason: "Helm 3 reads the first document", text: "a: 1\n---\nb: 2\n", want: tree{"a": json.Number("1")}, warnings: []Warning{{3, 1, "extra YAML document; Helm 3 reads only the first", "extra YAML document", 0, false}}},
 		"DocumentEnd":      {reason: "... ends it", text: "a: 1\n...\n# done\n", want: tree{"a": json.Number("1")}},
 		"EmptySecond":      {reason: "a separator at the end starts nothing", text: "a: 1\n---\n# nothing\n", want: tree{"a": json.Number("1")}},
 		"IndentedDashes":   {reason: "--- inside a block is text", text: "a: |\n  ---\n  b: 1\n", want: tree{"a": "---\nb: 1\n"}},
-		"DuplicateKeys":    {reason: "of duplicate keys the last counts, whole", text: "a: {b: 1}\nc: 0\na: {d: 2}\n", want: tree{"a": tree{"d": json.Number("2")}, "c": json.Number("0")}, warnings: []Warning{{3, 1, `duplicate key on lines 1 and 3; Helm uses only the last`, 1, true}}},
-		"DuplicateBelow":   {reason: "at any depth", text: "l:\n- x:\n    k: 1\n    k: 2\n", want: tree{"l": []any{tree{"x": tree{"k": json.Number("2")}}}}, warnings: []Warning{{4, 5, `duplicate key on lines 3 and 4; Helm uses only the last`, 3, true}}},
-		"DuplicateKept":    {reason: "nothing is lost if the last has all of the first", text: "a: {b: [1]}\na: {b: [1, 2], c: 3}\n", want: tree{"a": tree{"b": []any{json.Number("1"), json.Number("2")}, "c": json.Number("3")}}, warnings: []Warning{{2, 1, `duplicate key on lines 1 and 2; Helm uses only the last`, 1, false}}},
-		"DuplicateOfEmpty": {reason: "nor if the first is empty", text: "a: {}\na: 1\n", want: tree{"a": json.Number("1")}, warnings: []Warning{{2, 1, `duplicate key on lines 1 and 2; Helm uses only the last`, 1, false}}},
-		"DuplicateSpelled": {reason: "in another spelling too", text: "16: a\n0x10: b\n", want: tree{"16": "b"}, warnings: []Warning{{2, 1, `duplicate key on lines 1 and 2; Helm uses only the last`, 1, true}}},
+		"DuplicateKeys":    {reason: "of duplicate keys the last counts, whole", text: "a: {b: 1}\nc: 0\na: {d: 2}\n", want: tree{"a": tree{"d": json.Number("2")}, "c": json.Number("0")}, warnings: []Warning{{3, 1, `duplicate key on lines 1 and 3; Helm uses only the last`, `duplicate key on lines 1 and 3`, 1, true}}},
+		"DuplicateBelow":   {reason: "at any depth", text: "l:\n- x:\n    k: 1\n    k: 2\n", want: tree{"l": []any{tree{"x": tree{"k": json.Number("2")}}}}, warnings: []Warning{{4, 5, `duplicate key on lines 3 and 4; Helm uses only the last`, `duplicate key on lines 3 and 4`, 3, true}}},
+		"DuplicateKept":    {reason: "nothing is lost if the last has all of the first", text: "a: {b: [1]}\na: {b: [1, 2], c: 3}\n", want: tree{"a": tree{"b": []any{json.Number("1"), json.Number("2")}, "c": json.Number("3")}}, warnings: []Warning{{2, 1, `duplicate key on lines 1 and 2; Helm uses only the last`, `duplicate key on lines 1 and 2`, 1, false}}},
+		"DuplicateOfEmpty": {reason: "nor if the first is empty", text: "a: {}\na: 1\n", want: tree{"a": json.Number("1")}, warnings: []Warning{{2, 1, `duplicate key on lines 1 and 2; Helm uses only the last`, `duplicate key on lines 1 and 2`, 1, false}}},
+		"DuplicateSpelled": {reason: "in another spelling too", text: "16: a\n0x10: b\n", want: tree{"16": "b"}, warnings: []Warning{{2, 1, `duplicate key on lines 1 and 2; Helm uses only the last`, `duplicate key on lines 1 and 2`, 1, true}}},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -92,9 +92,9 @@ func TestRenamed(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := []Warning{
-		{1, 14, "Helm reads this key as true", 0, false},
-		{3, 3, "Helm reads this key as a number and reformats it", 0, false},
-		{6, 18, "Helm reads this key as a number and reformats it", 0, false},
+		{1, 14, "Helm reads this key as true", "", 0, false},
+		{3, 3, "Helm reads this key as a number and reformats it", "", 0, false},
+		{6, 18, "Helm reads this key as a number and reformats it", "", 0, false},
 	}
 	if diff := cmp.Diff(want, doc.Renamed); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)

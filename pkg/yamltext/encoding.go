@@ -7,6 +7,8 @@ import (
 
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // AsUTF8 decodes a file by its byte order mark, as Argo CD does. It replaces what it cannot decode.
@@ -20,8 +22,8 @@ const ByteOrderMark = "\ufeff"
 
 // The errors of CheckUTF8, each with its next step.
 var (
-	ErrZeroByte = errors.New("the text has a zero byte, as UTF-16 from a Windows shell has; save it as UTF-8")
-	ErrNotUTF8  = errors.New("the text is not UTF-8; save it as UTF-8")
+	ErrZeroByte = finding.WithNext(errors.New("the text has a zero byte, as UTF-16 from a Windows shell has"), "save it as UTF-8")
+	ErrNotUTF8  = finding.WithNext(errors.New("the text is not UTF-8"), "save it as UTF-8")
 )
 
 // CheckUTF8 returns an error unless a text is valid UTF-8 without a zero byte, which neither YAML nor JSON allows.

@@ -37,7 +37,7 @@ func (o *getOptions) printWorkloads(ctx context.Context, names []string, templat
 	}
 	var leftOut []output.App
 	for _, a := range list.LeftOut {
-		leftOut = append(leftOut, output.App{Name: a.App, Problem: a.Reason, Advice: a.Advice, Fails: a.Broken})
+		leftOut = append(leftOut, output.App{Name: a.App, Problem: a.Reason, SharedProblem: a.SharedReason, Advice: a.Advice, Fails: a.Broken})
 	}
 	return reportLeftOut(&o.Command, leftOut)
 }

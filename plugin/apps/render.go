@@ -11,7 +11,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/output"
@@ -182,27 +181,21 @@ func appsWith(apps []output.App, matches func(output.Document) bool) string {
 
 // reportLeftOut prints the caveats and the apps that are left out, each cause once. Its error sets the exit code.
 func reportLeftOut(c *cli.Command, apps []output.App) error {
-	type remark struct {
-		app  string
-		text finding.Advice
-	}
-	var caveats, problems []remark
+	var caveats, problems []report.Reason
 	for _, a := range apps {
 		for _, text := range a.Caveats {
-			caveats = append(caveats, remark{a.Name, finding.Prose(text)})
+			caveats = append(caveats, report.Reason{App: a.Name, Text: finding.Prose(text)})
 		}
 		if a.Problem != "" {
-			problems = append(problems, remark{a.Name, a.Advice.Reworded(a.Problem)})
+			problems = append(problems, report.Reason{App: a.Name, Text: a.Advice.Reworded(a.Problem), Shared: a.SharedProblem})
 		}
 	}
-	byText := func(r remark) finding.Advice { return r.text }
-	byApp := func(r remark) string { return r.app }
-	for _, same := range group.By(caveats, byText) {
-		c.Warn("%s: %s", phrase.List(report.Distinct(same, byApp), report.Few), same[0].text)
+	for _, line := range report.Reasons(caveats, func(names []string) string { return phrase.List(names, report.Few) }) {
+		c.Warn("%s", line)
 	}
-	for _, same := range group.By(problems, byText) {
-		names := strings.Join(report.Distinct(same, byApp), ", ")
-		c.PrintMessage(finding.Advicef("left out: %s: %s", names, same[0].text).Map(finding.Visible))
+	// No flag would list the apps that the output lacks, so all are named.
+	for _, line := range report.Reasons(problems, func(names []string) string { return strings.Join(names, ", ") }) {
+		c.PrintMessage(("left out: " + line).Map(finding.Visible))
 	}
 	switch {
 	case slices.ContainsFunc(apps, func(a output.App) bool { return a.Fails }):

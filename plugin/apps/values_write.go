@@ -147,12 +147,13 @@ func (o *valuesOptions) unchanged(edits *appedit.Edits) cli.Outcome {
 }
 
 // writeEdit gets the consent that an edit needs, writes the edit, and prints the outcome. r is the report of the edit. It is
-// printed before the write if the edit is to be pushed, or needs a question.
+// printed before the write if the edit needs a question or a wait. Otherwise it waits, so that its first line can have an error.
 func (o *valuesOptions) writeEdit(ctx context.Context, edits *appedit.Edits, r *report.Report) error {
 	d := o.Decide(edits.Brought())
 	goesOnToPush := o.Push && d.Answer == decision.GoOn
+	keepsUserWaiting := o.asksBeforePush() || o.Write().Wait
 	switch {
-	case o.HumanReadable() && (goesOnToPush || o.Asks(d)):
+	case o.HumanReadable() && (o.Asks(d) || (goesOnToPush && keepsUserWaiting)):
 		if err := o.Print(r, false); err != nil {
 			return err
 		}
@@ -173,6 +174,11 @@ func (o *valuesOptions) writeEdit(ctx context.Context, edits *appedit.Edits, r *
 	removesFields := o.Push && edits.FindRemovals(ctx)
 	written, err := appedit.Override(ctx, o.Deps(), edits.Override)
 	if errors.Is(err, move.ErrRebased) && !o.isRebased {
+		if o.HumanReadable() {
+			if err := o.Print(r, false); err != nil {
+				return err
+			}
+		}
 		return o.pushRebased(ctx, edits)
 	}
 	for _, a := range edits.Apps {

@@ -53,9 +53,7 @@ func (c *Command) Finish(r *report.Report, data any, hasFindings bool, ending Ou
 	r.Outcome = phrase.Join(" ", r.Outcome, ending.Text)
 	switch {
 	case ending.Err != nil:
-		r.Verdict = "Stopped by an error. " + r.Verdict
-		r.Outcome = ""
-		r.Next = nil
+		stop(r, ending.Err)
 	case ending.Next != "":
 		r.Next = append([]finding.Advice{ending.Next}, r.Next...)
 	case hasFindings && ending.Idle: // There was nothing to do, but the findings need a fix.
@@ -81,6 +79,24 @@ func (c *Command) Finish(r *report.Report, data any, hasFindings bool, ending Ou
 		return ErrFindings
 	}
 	return err
+}
+
+// stop turns a report into that of a run which an error has ended. Its first line has the cause. The whole error, with the next step,
+// follows on standard error, so a report that has nothing else to show gets no such line.
+func stop(r *report.Report, err error) {
+	const longest = 160
+	r.Outcome = ""
+	r.Next = nil
+	if r.Verdict == "" && len(r.Groups) == 0 {
+		return
+	}
+	cause, _ := finding.Split(err)
+	cause, _, _ = strings.Cut(cause, "\n") // Joined errors take a line each.
+	if errors.Is(err, context.Canceled) {
+		cause = "interrupted"
+	}
+	r.Summary = phrase.Join(" ", r.Verdict, r.Summary)
+	r.Verdict = "Stopped: " + phrase.Cut(cause+".", longest)
 }
 
 // printData prints a result to standard output, in a machine-readable format. The commands that the result suggests get

@@ -13,9 +13,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
-// FailsInBase ends the message with which a preview reports an old failure.
-const FailsInBase = " (it fails in the base too)"
-
 // Split divides the findings of the work tree into those that the change adds, and the old ones. A finding is old if the base has it
 // too, wherever its line has moved. Two things show that:
 //
@@ -64,11 +61,11 @@ func (c *Change) Split(found []finding.Finding, checkBase func(apps []string) []
 // Lower returns old findings with a remark that says so. An error gets the severity ofErrors, and a warning becomes a note.
 func Lower(old []finding.Finding, ofErrors finding.Severity) (lowered []finding.Finding) {
 	for _, f := range old {
-		remark := " (it was there before this change)"
+		remark := "it was there before this change"
 		if hidesOthers(f) {
-			remark = " (it was there before this change, and may hide new errors)"
+			remark = "it was there before this change, and may hide new errors"
 		}
-		f.Message = strings.TrimSuffix(f.Message, FailsInBase) + remark
+		f = f.WithRemark(remark)
 		if f.Severity == finding.Error {
 			f.Severity = ofErrors
 		} else {
@@ -162,7 +159,7 @@ func identity(f finding.Finding, text string) string {
 	if f.Identity != (finding.Finding{}).Identity {
 		return fmt.Sprintln(f.Rule, f.App, f.Identity)
 	}
-	message := chartVersion.ReplaceAllString(strings.TrimSuffix(f.Message, FailsInBase), "")
+	message := chartVersion.ReplaceAllString(f.WithRemark("").Message, "")
 	return fmt.Sprintln(f.Rule, f.App, position.ReplaceAllString(f.Path+" "+message, ""), strings.Fields(valueAt(f, text)))
 }
 

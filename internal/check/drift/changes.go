@@ -114,11 +114,15 @@ func (c *comparison) schemas(before, after chart.Part, at values.Path) {
 		found := schema.Compare(old, now, mapAt(c.after.defaults, at))
 		c.report.Cut = c.report.Cut || found.Cut
 		for _, d := range found.Changes {
-			c.change(Change{Path: under(at, d.Path), Kind: Kind(d.Kind), Keyword: d.Keyword, Old: d.Old, New: d.New, Breaking: d.Breaking, Unknown: d.Unknown, Text: d.Text()})
+			c.change(Change{
+				Path: under(at, d.Path), Kind: Kind(d.Kind), Keyword: d.Keyword, Old: d.Old, New: d.New,
+				Breaking: d.Breaking, Unknown: d.Unknown, Text: d.Text(), fact: d.Fact(),
+			})
 		}
 	case before.Schema == nil && now != nil:
+		const fact = "values.schema.json added"
 		c.change(Change{Path: at.String(), Kind: Checked, Breaking: true, Unknown: true,
-			Text: "values.schema.json added; may break values in files that were not checked"})
+			fact: fact, Text: fact + "; may break values in files that were not checked"})
 	case old != nil && after.Schema == nil:
 		c.change(Change{Path: at.String(), Kind: Checked, Text: "values.schema.json removed; values are no longer validated"})
 	}
@@ -221,7 +225,8 @@ func (d *defaults) changed(path values.Path, old, now any) {
 	hasOtherType := is != was && old != nil && now != nil
 	if hasOtherType && d.after.schemas[d.part.String()] == nil && !kubefields.BothQuantities(path, old, now) {
 		c.Kind, c.Breaking, c.Unknown = Retyped, true, true
-		c.Text += fmt.Sprintf(", now a %s instead of a %s; may break existing values", is, was)
+		c.fact = c.Text + fmt.Sprintf(", now a %s instead of a %s", is, was)
+		c.Text = c.fact + "; may break existing values"
 		if d.allChecked() && !d.usage.setsOtherType(path, now) {
 			c.clear(unaffected)
 		}

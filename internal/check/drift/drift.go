@@ -107,6 +107,9 @@ type Change struct {
 	// Unknown is true if the change's effect on values cannot be determined. Such a change counts as breaking.
 	Unknown bool   `json:"unknown,omitempty"`
 	Text    string `json:"text"`
+
+	// fact is the text of an Unknown change without the clause that says so.
+	fact string
 }
 
 // Kind classifies a Change. It extends the kinds of internal/model/schema.

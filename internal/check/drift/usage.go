@@ -52,7 +52,7 @@ func (c *comparison) allChecked() bool { return c.in.Repo && len(c.in.Apps) > 0 
 // clear marks a change as not breaking, and appends the reason to its text.
 func (c *Change) clear(reason string) {
 	if c.Unknown {
-		c.Text, _, _ = strings.CutLast(c.Text, "; ") // drop the "may break" clause
+		c.Text = c.fact
 	}
 	if c.Breaking {
 		c.Breaking, c.Unknown, c.Text = false, false, c.Text+" ("+reason+")"

@@ -2,6 +2,7 @@ package appedit
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
@@ -82,12 +83,13 @@ func (e *Edits) Uncommitted() (files []string) {
 func (e *Edits) effect(ctx context.Context, repo Repo, request EditRequest, base string) (*result.Report, error) {
 	for _, edited := range e.Apps {
 		if edited.before.Chart == nil && !edited.before.hasOnlyFiles() {
-			return edited.notCompared(result.CauseUnavailable, "its chart was not loaded; pass --charts DIR, or --fetch"), nil
+			err := finding.WithNext(errors.New("its chart was not loaded"), "pass --charts DIR, or --fetch")
+			return edited.notCompared(result.CauseUnavailable, err), nil
 		}
 	}
 	report, err := e.compare(ctx, repo, request, base)
 	if err != nil {
-		report = e.Apps[0].notCompared(result.CauseOther, err.Error())
+		report = e.Apps[0].notCompared(result.CauseOther, err)
 		report.Apps[0].NeverRenders = true
 		return report, ctx.Err()
 	}
@@ -114,8 +116,8 @@ func requireSignature(repo Repo, write move.Write, report *result.Report) {
 }
 
 // notCompared returns the effect of an edit that cannot be previewed.
-func (e *EditResult) notCompared(cause result.Cause, reason string) *result.Report {
-	return result.Unknown(result.App{Name: e.App, File: e.files.application}, cause, reason)
+func (e *EditResult) notCompared(cause result.Cause, err error) *result.Report {
+	return result.Unknown(result.App{Name: e.App, File: e.files.application}, cause, err)
 }
 
 // compare previews the edit for all apps, because another app can read the same file.

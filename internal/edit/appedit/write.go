@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // OverrideRequest is the input of Override.
@@ -140,9 +141,9 @@ func planEdit(repo *gitrepo.Repo, plan *commit.Plan, edited file) error {
 	hasOtherText := exists && !edited.has(now)
 	switch {
 	case hasOtherText && !plan.NoCommit && isUncommitted():
-		plan.Refusal = fmt.Errorf("%s has uncommitted changes, and nothing was written; commit or stash them first", edited.path)
+		plan.Refusal = finding.WithNext(fmt.Errorf("%s has uncommitted changes, and nothing was written", edited.path), "commit or stash them first")
 	case hasOtherText:
-		plan.Refusal = fmt.Errorf("%s has just changed, and nothing was written; try again", edited.path)
+		plan.Refusal = finding.WithNext(fmt.Errorf("%s has just changed, and nothing was written", edited.path), "try again")
 	case edited.differs():
 		plan.Changes = append(plan.Changes, gitrepo.Change{Path: edited.path, Data: edited.after, Delete: edited.after == nil})
 	case isUncommitted():

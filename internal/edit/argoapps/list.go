@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -88,6 +89,8 @@ type Listed struct {
 	Problem string `json:"problem,omitempty"`
 	Broken  bool   `json:"broken,omitempty"`
 
+	// SharedProblem stands for Problem in a list of apps that all lack a download, or is "".
+	SharedProblem string `json:"-"`
 	// HasValues is true if the source has Helm values.
 	HasValues bool `json:"-"`
 	pair      *graph.Pair
@@ -163,6 +166,7 @@ func (a *App) describe() Listed {
 	}
 	if failure := a.failure(); failure != nil {
 		item.Problem = a.Err().Error()
+		item.SharedProblem = source.SharedReason(failure)
 		item.Broken = !graph.IsSkipped(failure) && !a.IsAssumed()
 	}
 	return item

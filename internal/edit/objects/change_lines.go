@@ -114,7 +114,7 @@ func (a *appChange) describeFields(w wantedObject) {
 func (a *appChange) whyNoLine(ctx context.Context, w wantedObject, miss linesearch.Miss) string {
 	switch {
 	case miss.Blocked != nil && miss.OverlayErr != nil:
-		cause, _, _ := strings.Cut(miss.OverlayErr.Error(), ";")
+		cause, _ := finding.Split(miss.OverlayErr)
 		return fmt.Sprintf("in the overlay, %s. %s", cause, a.whyNotWritten(miss))
 	case miss.Blocked != nil:
 		return a.whyNotWritten(miss)

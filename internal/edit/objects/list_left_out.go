@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -32,6 +33,8 @@ type LeftOutApp struct {
 	App string `json:"app"`
 	// Reason lacks the app's name, so that a report can group the apps by it.
 	Reason string `json:"reason"`
+	// SharedReason stands for Reason in a list of apps that all lack a download, or is "".
+	SharedReason string `json:"-"`
 	// Advice has the commands in Reason, if there are any.
 	Advice finding.Advice `json:"-"`
 	// Broken is true if Argo CD cannot render the app either. It is false if only this run cannot, as without the chart.
@@ -77,7 +80,7 @@ func leftOutFor(ref appedit.Ref, err error) *LeftOutApp {
 	}
 	reason := strings.TrimPrefix(err.Error(), ref.Name+": ")
 	if graph.IsSkipped(err) {
-		return &LeftOutApp{App: ref.Name, Reason: reason}
+		return &LeftOutApp{App: ref.Name, Reason: reason, SharedReason: source.SharedReason(err)}
 	}
 	return leftOut(ref, withValidate(reason), true)
 }

@@ -135,9 +135,10 @@ func (e unsearchedError) Error() string { return e.Advice().String() }
 
 // Advice implements finding.Adviser.
 func (e unsearchedError) Advice() finding.Advice {
-	missed := e.object + " was not found"
+	missed, others := e.object+" was not found", ""
 	if e.similar != "" {
 		missed += " (only " + e.similar + ")"
+		others = " (the others have only " + e.similar + ")"
 	}
 	first, count := e.apps[0], finding.Count(len(e.apps), "app")
 	switch first.cause {
@@ -153,7 +154,10 @@ func (e unsearchedError) Advice() finding.Advice {
 		const format = "%s, and the Application of %s is not in this repository; pass that Application with -f"
 		return finding.Advicef(format, missed, first.app.Name)
 	case lacksChart:
-		return finding.Advicef("charts are missing for %s, and %s; %s", count, missed, move.FetchCharts())
+		return finding.Advicef("charts are missing for %s, which may have %s%s; %s", count, e.object, others, move.FetchCharts())
+	}
+	if errors.Is(first.err, chart.ErrUnreachable) || errors.Is(first.err, render.ErrUnavailable) {
+		return finding.Advicef("%s could not be searched for %s%s: %v", count, e.object, others, first.err)
 	}
 	return finding.Advicef("%s, and %s could not be searched: %v", missed, count, first.err)
 }

@@ -56,7 +56,7 @@ func Preview(ctx context.Context, deps move.Deps, in rollback.Input, plan *rollb
 		committed := headFiles(repo, layout.ManagedFile(id), layout.CustomFile(id), layout.ApplicationFile(id))
 		inline, err := asFiles(ctx, id, inlineForm(in, a.Application), committed[layout.ApplicationFile(id)])
 		if err != nil {
-			planned.add(result.Unknown(result.App{Name: a.App}, result.CauseOther, err.Error()))
+			planned.add(result.Unknown(result.App{Name: a.App}, result.CauseOther, err))
 			continue
 		}
 		maps.Copy(before, committed)
@@ -67,7 +67,7 @@ func Preview(ctx context.Context, deps move.Deps, in rollback.Input, plan *rollb
 		options.Dir = repo.Root()
 		effect, err := previewFiles(ctx, deps, options, helm, names, before, after)
 		if err != nil {
-			effect = result.Unknown(result.App{Name: finding.Count(len(names), "app")}, result.CauseOther, err.Error())
+			effect = result.Unknown(result.App{Name: finding.Count(len(names), "app")}, result.CauseOther, err)
 		}
 		planned.add(effect)
 	}

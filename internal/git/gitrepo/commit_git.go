@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // OwnCommit is the variable by which a hook knows that one of our commands makes the commit.
@@ -114,7 +115,8 @@ func (c *commit) rejected(err error) error {
 		return fmt.Errorf("%w: %w", ErrLocked, err)
 	}
 	why := strings.TrimSuffix(" ("+strings.Join(c.needsGit, "; ")+")", " ()")
-	return fmt.Errorf("%w%s; fix the error, or use --no-commit and commit with git:\n%s", ErrRejected, why, failed.Stderr)
+	advised := finding.WithNext(fmt.Errorf("%w%s", ErrRejected, why), "fix the error, or use --no-commit and commit with git")
+	return fmt.Errorf("%w:\n%s", advised, failed.Stderr)
 }
 
 // verify checks that the new HEAD is the planned tree on top of the old HEAD. It clears c.id if this run's commit is

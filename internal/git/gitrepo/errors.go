@@ -105,6 +105,9 @@ func (e *RefusedError) Error() string {
 	return strings.Join(lines, "\n")
 }
 
+// NextStep returns the step of the first refusal, for finding.Split.
+func (e *RefusedError) NextStep() finding.Advice { return e.Refusals[0].Next }
+
 // Unwrap returns the sentinel error of each refusal, for errors.Is.
 func (e *RefusedError) Unwrap() []error {
 	all := make([]error, 0, len(e.Refusals))

@@ -7,6 +7,8 @@ import (
 	"os"
 	"path/filepath"
 	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 const (
@@ -93,5 +95,5 @@ func (r *Repo) waitForIndex(ctx context.Context) error {
 }
 
 func lockedError(file string) error {
-	return fmt.Errorf("%w: %s exists; remove the file if no git process is running", ErrLocked, file+lockSuffix)
+	return finding.WithNext(fmt.Errorf("%w: %s exists", ErrLocked, file+lockSuffix), "remove the file if no git process is running")
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/Masterminds/semver/v3"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 const (
@@ -23,7 +24,7 @@ const (
 )
 
 // ErrUnknownAlias means that a dependency names a repository by a name that this machine does not know. Argo CD may know it.
-var ErrUnknownAlias = errors.New("a dependency names an unknown repository; add it with helm repo add")
+var ErrUnknownAlias = finding.WithNext(errors.New("a dependency names an unknown repository"), "add it with helm repo add")
 
 // Run is the state of one command. The zero value is ready, and it is safe for concurrent use.
 type Run struct {

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"errors"
 	"io"
-	"strings"
 
 	"go.yaml.in/yaml/v3"
 
@@ -51,8 +50,7 @@ func syntaxProblem(text []byte) Problem {
 	if !ok {
 		return Problem{Message: "invalid YAML", Next: "write the file as one YAML map"}
 	}
-	message, next, _ := strings.Cut(at.Message, "; ")
-	return Problem{at.Line, at.Column, "invalid YAML: " + message, finding.Prose(cmp.Or(next, "fix the YAML near this line"))}
+	return Problem{at.Line, at.Column, "invalid YAML: " + at.Cause(), finding.Prose(cmp.Or(at.Hint, "fix the YAML near this line"))}
 }
 
 // expand replaces each alias below root with a copy of its anchor's node, at the alias's position. It reports a problem

@@ -17,7 +17,7 @@ func (c Change) Text() string {
 		}
 		return "removed; setting it has no effect"
 	}
-	text := c.describe()
+	text := c.Fact()
 	switch {
 	case c.Unknown:
 		text += "; cannot tell whether values break"
@@ -27,7 +27,8 @@ func (c Change) Text() string {
 	return text
 }
 
-func (c Change) describe() string {
+// Fact says what has changed in a keyword, without what that does to values.
+func (c Change) Fact() string {
 	either := func(narrowed, widened string) string {
 		if c.Kind == Widened {
 			return widened

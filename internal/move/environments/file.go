@@ -96,8 +96,8 @@ func (f *Fleet) openDocument(dir, name string, index int) (root node, ok bool) {
 	}
 	root.file.doc = doc
 	for _, w := range doc.Warnings {
-		w.Message, _, _ = strings.Cut(w.Message, "; Helm") // drop the part about Helm, which reads only some of these files
-		root.file.failAt(w.Line, w.Column, "", w.Message, "write one YAML document, with each key once")
+		// The message would also say what Helm does, which reads only some of these files.
+		root.file.failAt(w.Line, w.Column, "", w.Cause, "write one YAML document, with each key once")
 	}
 	return root, len(doc.Warnings) == 0
 }

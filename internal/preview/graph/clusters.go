@@ -16,6 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/appset"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
@@ -25,7 +26,11 @@ const ClustersFlag = "-f with the cluster Secrets"
 // ClustersError is the error of a set whose result depends on clusters that are not known.
 type ClustersError string
 
-func (e ClustersError) Error() string { return string(e) + "; pass " + ClustersFlag }
+func (e ClustersError) Error() string { return string(e) + "; " + e.NextStep().String() }
+
+// NextStep returns the end of the message, for finding.Split.
+func (ClustersError) NextStep() finding.Advice { return "pass " + ClustersFlag }
+
 func (e ClustersError) Unwrap() error { return appset.ErrUnsupported }
 
 // clusters holds the clusters that have a Secret, for each side.

@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // ChangedElsewhere returns the URL of another repo, if files changed here at a path that the node reads there. That
@@ -46,8 +47,9 @@ func (n *Node) otherURLOf(isHere func(name string) bool) error {
 			}
 			isUnreadOverlay := changeset.HasKustomization(s.Tree, place.Path) && !s.Graph.readHere()[s.Kustomizations().ByFolder[place.Path].File]
 			if s.Resembles(place.URL) || len(s.Graph.readHere()) == 0 || isUnreadOverlay {
-				const format = "%s matches no remote, but this clone has its files; pass --repo-map %[1]s=. if it is this repo, or else name its clone"
-				return render.Unsupported(format, argocd.RedactURL(place.URL))
+				url := argocd.RedactURL(place.URL)
+				next := finding.Advicef("pass --repo-map %s=. if it is this repo, or else name its clone", url)
+				return finding.WithNext(render.Unsupported("%s matches no remote, but this clone has its files", url), next)
 			}
 		}
 	}

@@ -9,9 +9,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-var errLoop = limit.Errorf("its Applications lead back to the same source, over %d levels deep; correct their path", maxDepth)
+var errLoop = finding.WithNext(limit.Errorf("its Applications lead back to the same source, over %d levels deep", maxDepth), "correct their path")
 
 // followLoops fails a node whose children render their own source again and again under new names. Loading level by
 // level would take exponential time to reach maxDepth, so it follows such children to the bottom at once. A source may

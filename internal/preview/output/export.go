@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -48,6 +49,8 @@ type App struct {
 	Name string
 	// Problem says why the app is left out, or is "". Fails is true if Argo CD cannot render it either.
 	Problem string
+	// SharedProblem stands for Problem in a list of apps that all lack a download, or is "".
+	SharedProblem string
 	// Advice has the commands in Problem, if there are any.
 	Advice finding.Advice
 	Fails  bool
@@ -103,6 +106,7 @@ func Apps(ctx context.Context, pairs []*graph.Pair, o Options) ([]App, error) {
 		}
 		if failed != nil {
 			a.Problem = hide(failed.Error())
+			a.SharedProblem = source.SharedReason(failed)
 			a.Fails = !graph.IsSkipped(failed) && !c.After.Guessed
 		}
 		for _, caveat := range slices.Concat(branchCaveat(ctx, selected[i], pairs), caveatsOf(c)) {

@@ -15,6 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 type object = map[string]any
@@ -58,7 +59,8 @@ func Compare(ctx context.Context, p *graph.Pair) *Comparison {
 	})
 	was, is := c.Before.branches(), c.After.branches()
 	if len(was) > 0 && len(is) > 0 && !slices.Equal(was, is) {
-		c.After.Failed = render.Unsupported("it moves to another branch of this repo; name the branch that the change is for in --base")
+		c.After.Failed = finding.WithNext(render.Unsupported("it moves to another branch of this repo"),
+			"name the branch that the change is for in --base")
 	}
 	if hasCluster(c.Pair.Before) && c.After.Destination() != nil && !hasCluster(c.Pair.After) {
 		c.After.Failed = errors.New("spec.destination has neither a name nor a server")

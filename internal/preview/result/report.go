@@ -4,6 +4,7 @@ package result
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
@@ -44,10 +45,10 @@ func NewReport() *Report {
 }
 
 // Unknown returns the report of a change to one app that could not be previewed.
-func Unknown(a App, cause Cause, reason string) *Report {
+func Unknown(a App, cause Cause, err error) *Report {
 	a.Result = NotCompared
 	a.Cause = cause
-	a.Reason = reason
+	a.SetReason(err)
 	report := NewReport()
 	report.Apps = append(report.Apps, a)
 	return report
@@ -157,6 +158,10 @@ type App struct {
 	Reason    string `json:"reason,omitempty"`
 	Cause     Cause  `json:"cause,omitempty"`
 	Untouched bool   `json:"untouched,omitempty"`
+	// Next is the end of Reason that says what to do, or "".
+	Next finding.Advice `json:"-"`
+	// SharedReason stands for Reason in a list of apps that all lack a download, or is "".
+	SharedReason string `json:"-"`
 	// Assumptions holds what the result rests on, although git does not show it.
 	Assumptions []Assumption `json:"assumptions,omitempty"`
 	// Kept explains why a removed Application stays in the cluster.
@@ -215,6 +220,22 @@ type App struct {
 	// IsUnavailable is true if the change touches the app, and the work tree names a chart or a repo for it that cannot be had.
 	IsUnavailable bool `json:"-"`
 }
+
+// SetReason records an error as the reason why the app's objects were not compared.
+func (a *App) SetReason(err error) {
+	a.Reason = err.Error()
+	_, a.Next = finding.Split(err)
+	a.SharedReason = ""
+}
+
+// MaskReason applies a function that masks secrets to the reason.
+func (a *App) MaskReason(hide func(string) string) {
+	a.Reason = hide(a.Reason)
+	a.Next = a.Next.Map(hide)
+}
+
+// Why returns the reason without its next step.
+func (a App) Why() string { return strings.TrimSuffix(a.Reason, "; "+a.Next.String()) }
 
 // UniqueName returns the name that tells the app apart from the others of its report.
 func (a App) UniqueName() string { return cmp.Or(a.LongName, a.Name) }

@@ -25,7 +25,7 @@ func hideInEntry(a *result.App, secrets mask.Contents) {
 	for _, name := range []*string{&a.Name, &a.LongName, &a.Application, &a.Set, &a.Guess} {
 		*name = secrets.HideTokens(*name)
 	}
-	a.Reason = secrets.HideInMessage(a.Reason)
+	a.MaskReason(secrets.HideInMessage)
 	a.Kept = secrets.HideTokens(a.Kept)
 	for _, assumptions := range [][]result.Assumption{a.Assumptions, a.OfOwners} {
 		for i, assumption := range assumptions {

@@ -17,7 +17,7 @@ const token = "Zq9plain2025x7KdW4"
 // HideInReport names the fields by hand. A new text of the report must be added there, or here with its reason.
 func TestHideInReportMissesNoText(t *testing.T) {
 	exempt := map[string][]string{
-		"the program sets it":     {"APIVersion", "Kind", "Base", "Behind", "ArgoCD", "Helm", "KubeVersion", "Result", "Cause", "Change", "Rule", "Stops", "Severity"},
+		"the program sets it":     {"APIVersion", "Kind", "Base", "Behind", "ArgoCD", "Helm", "KubeVersion", "Result", "Cause", "Change", "Rule", "Stops", "Severity", "SharedReason", "Remark"},
 		"the app's Masker has it": {"Settings", "Values", "Fields", "Manifest", "ID", "Hooks"},
 	}
 	report := &result.Report{}

@@ -15,6 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -212,7 +213,15 @@ func (r *Repo) load(folder *located) (*chart.Chart, string, error) {
 	if err != nil {
 		return nil, "", &shortened{err, filepath.Join(r.temp, folder.key()) + string(filepath.Separator)}
 	}
-	return c, cmp.Or(c.Caveat(), folder.note), nil
+	return c, noteOn(c, folder), nil
+}
+
+// noteOn returns the caveat of a chart, or else the note on where its folder comes from.
+func noteOn(c *chart.Chart, folder *located) string {
+	if caveat := c.Caveat(); caveat != nil {
+		return caveat.Error()
+	}
+	return folder.note
 }
 
 // incomplete returns an error if a chart lacks a dependency.
@@ -222,14 +231,15 @@ func incomplete(c *chart.Chart) error {
 	case !isIncomplete:
 		return nil
 	case errors.Is(err, chart.ErrOffline):
-		return fmt.Errorf("a dependency is %w: %s; pass --fetch", ErrNotFetched, err.Missing)
+		return needsFetch("charts' dependencies", fmt.Errorf("a dependency is %w: %s", ErrNotFetched, err.Missing), "pass --fetch")
 	case errors.Is(err, chart.ErrUnfit): // Argo CD cannot build an invalid chart either
 		return err
 	case errors.Is(err, chart.ErrNotFound) && !errors.Is(err, fetch.ErrUnknownAlias): // The server has answered.
 		return fmt.Errorf("a dependency does not exist: %s; correct its name or version in %s", err.Cause.Error(), chartFile)
 	case errors.Is(err, chart.ErrUnreachable):
-		cause, next, _ := strings.Cut(err.Cause.Error(), "; ")
-		return fmt.Errorf("a dependency is %w: %s; %s", ErrUnavailable, cause, cmp.Or(next, "check its repository in "+chartFile+", and try again"))
+		cause, next := finding.Split(err.Cause)
+		next = cmp.Or(next, "check its repository in "+chartFile+", and try again")
+		return finding.WithNext(fmt.Errorf("a dependency is %w: %s", ErrUnavailable, cause), next)
 	default:
 		return fmt.Errorf("a dependency is %w: %w", ErrUnavailable, err)
 	}

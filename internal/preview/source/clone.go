@@ -17,6 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 var commitID = regexp.MustCompile(`^[0-9a-fA-F]{7,64}$`)
@@ -117,7 +118,7 @@ func (c *clone) blob(ctx context.Context, name, id string) ([]byte, error) {
 	case errors.Is(err, gitcmd.ErrTooLarge):
 		return nil, errTooLarge
 	case err != nil:
-		return nil, cmp.Or(ctx.Err(), fmt.Errorf("%w: %w; use a clone that was made without --filter", ErrUnavailable, err))
+		return nil, cmp.Or(ctx.Err(), finding.WithNext(fmt.Errorf("%w: %w", ErrUnavailable, err), "use a clone that was made without --filter"))
 	}
 	return data, nil
 }

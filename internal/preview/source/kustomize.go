@@ -49,7 +49,7 @@ func (r *Repo) Configure(buildOptions *string) error {
 func (r *Reader) Download(ctx context.Context, address string) ([]byte, error) {
 	repo := r.side.repo
 	if !repo.fetches(r.mode) || !repo.mayContact(address) {
-		return nil, fmt.Errorf("%s is %w; pass --fetch", urlmask.URL(address), ErrUnavailable)
+		return nil, needsFetch("remote files", fmt.Errorf("%s is %w", urlmask.URL(address), ErrUnavailable), "pass --fetch")
 	}
 	return repo.downloads.Try(address, func() ([]byte, error) {
 		get := func(ctx context.Context) ([]byte, error) { return download(ctx, address) }

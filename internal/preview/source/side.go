@@ -16,6 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // Side is the base or the work tree.
@@ -65,8 +66,8 @@ func (s *Side) files(ctx context.Context, mode Mode, url, revision string) (*Tre
 	}
 	t, err := s.repo.download(ctx, mode, url, revision)
 	if local != nil && errors.Is(err, ErrUnavailable) && !s.repo.fetches(mode) {
-		return nil, fmt.Errorf("%s is %w in the clone %s; run git fetch --tags there, or pass --fetch",
-			argocd.ShortRevision(revision), ErrUnavailable, local.git.Dir)
+		cause := fmt.Errorf("%s is %w in the clone %s", argocd.ShortRevision(revision), ErrUnavailable, local.git.Dir)
+		return nil, finding.WithNext(cause, "run git fetch --tags there, or pass --fetch")
 	}
 	return t, err
 }
@@ -91,7 +92,8 @@ func (r *Repo) download(ctx context.Context, mode Mode, url, revision string) (*
 	src := chart.Source{RepoURL: url, Revision: revision}
 	if _, host, _ := parseURL(url); host == "" {
 		if !r.fetches(mode) || !r.trusts(url) {
-			return nil, fmt.Errorf("%s is %w: it is not the URL of a server; pass --repo-map URL=DIR", urlmask.URL(url), ErrUnavailable)
+			cause := fmt.Errorf("%s is %w: it is not the URL of a server", urlmask.URL(url), ErrUnavailable)
+			return nil, finding.WithNext(cause, "pass --repo-map URL=DIR")
 		}
 		if strings.HasPrefix(url, "/") {
 			src.RepoURL = "file://" + url
@@ -118,16 +120,19 @@ func (r *Repo) folder(dir, note string) (*Tree, error) {
 
 // explain wraps ErrUnavailable around an error of the store that Argo CD need not have, and adds the next step.
 func (r *Repo) explain(err error, src chart.Source) error {
-	name, next, url := urlmask.URL(src.RepoURL), "--repo-map URL=DIR", src.RepoURL
+	name, url := urlmask.URL(src.RepoURL), src.RepoURL
+	kind, next := "repos", finding.Advice("--repo-map URL=DIR")
 	if src.Chart != "" {
-		name, next = "chart "+src.Chart+" of "+name, "--charts DIR"
+		name = "chart " + src.Chart + " of " + name
+		kind, next = "charts", "--charts DIR"
 		if !strings.Contains(url, "://") {
 			url = "oci://" + url
 		}
 	}
 	switch {
 	case errors.Is(err, chart.ErrOffline):
-		return fmt.Errorf("%s at %s is %w; pass --fetch or %s", name, argocd.ShortRevision(src.Revision), ErrNotFetched, next)
+		cause := fmt.Errorf("%s at %s is %w", name, argocd.ShortRevision(src.Revision), ErrNotFetched)
+		return needsFetch(kind, cause, "pass --fetch or "+next)
 	case errors.Is(err, chart.ErrUnreachable) && !r.trusts(url):
 		return fmt.Errorf("%w: %w (only the change names this host, so it got no credentials; pass %s)", ErrUnavailable, err, next)
 	case errors.Is(err, chart.ErrUnreachable), commitID.MatchString(src.Revision): // Argo CD can fetch a short ID

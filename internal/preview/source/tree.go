@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 const (
@@ -25,7 +26,7 @@ const (
 
 var (
 	errTooLarge  = fmt.Errorf("%w: the file is larger than %d MiB", ErrUnavailable, maxFile>>20)
-	errSubmodule = fmt.Errorf("%w: git submodules are not read; name the submodule's repo as the source", ErrUnavailable)
+	errSubmodule = finding.WithNext(fmt.Errorf("%w: git submodules are not read", ErrUnavailable), "name the submodule's repo as the source")
 	errOutside   = errors.New("the path leads outside the repo")
 	errLinks     = errors.New("too many symbolic links")
 )

@@ -28,8 +28,8 @@ var ErrNotFound = errors.New("no chart")
 type Chart struct {
 	chart   *chart.Chart
 	major   helmversion.Major
-	missing error  // the error from fetching dependencies that are not in charts/
-	caveat  string // why Argo CD cannot fetch them
+	missing error // the error from fetching dependencies that are not in charts/
+	caveat  error // why Argo CD cannot fetch them
 	note    string
 
 	other struct { // the same chart for the other Helm major version

@@ -13,6 +13,8 @@ import (
 
 	"helm.sh/helm/v3/pkg/chart"
 	"helm.sh/helm/v3/pkg/ignore"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // Incomplete returns an error naming the dependencies that are not in charts/ and could not be fetched, or nil. An
@@ -41,8 +43,8 @@ func (e *IncompleteError) Error() string { return e.Missing + "; " + e.Cause.Err
 
 func (e *IncompleteError) Unwrap() error { return e.Cause }
 
-// Caveat returns a reason why Argo CD may not render the dependencies as this Chart has them, or "".
-func (c *Chart) Caveat() string {
+// Caveat returns a reason why Argo CD may not render the dependencies as this Chart has them, or nil.
+func (c *Chart) Caveat() error {
 	for _, d := range c.chart.Metadata.Dependencies {
 		fitting := map[string]bool{}
 		for _, sub := range c.chart.Dependencies() {
@@ -51,8 +53,9 @@ func (c *Chart) Caveat() string {
 			}
 		}
 		if len(fitting) > 1 {
-			return fmt.Sprintf("Helm picks one of %s for dependency %s at random; narrow its version range",
+			cause := fmt.Errorf("Helm picks one of %s for dependency %s at random",
 				strings.Join(slices.Sorted(maps.Keys(fitting)), ", "), cmp.Or(d.Alias, d.Name))
+			return finding.WithNext(cause, "narrow its version range")
 		}
 	}
 	return c.caveat
@@ -96,7 +99,7 @@ func (s *Store) build(ctx context.Context, l *Located, c *chart.Chart) error {
 		}
 		name := packageName(sub.chart)
 		if hidesPackage(l.Dir(), name) {
-			return fmt.Errorf("%w: .helmignore hides charts/%s; remove that pattern", ErrUnfit, name)
+			return finding.WithNext(fmt.Errorf("%w: .helmignore hides charts/%s", ErrUnfit, name), "remove that pattern")
 		}
 		packages[name] = sub.chart
 	}

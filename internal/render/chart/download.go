@@ -15,6 +15,7 @@ import (
 	"oras.land/oras-go/v2/registry/remote/retry"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // maxDownload is the size limit of a package in bytes. The largest platform charts have about 1 MB.
@@ -91,18 +92,18 @@ func downloadError(err error, login string) error {
 		return fmt.Errorf("%w: the server has no such chart or version", ErrNotFound)
 	}
 	if response, ok := errors.AsType[*errcode.ErrorResponse](err); ok {
-		status := fmt.Sprintf("%d %s", response.StatusCode, http.StatusText(response.StatusCode))
+		cause := fmt.Errorf("%w: the server returned %d %s", ErrUnreachable, response.StatusCode, http.StatusText(response.StatusCode))
 		if response.StatusCode == http.StatusUnauthorized || response.StatusCode == http.StatusForbidden {
-			status += "; log in with " + login
+			return finding.WithNext(cause, finding.Prose("log in with "+login))
 		}
-		return fmt.Errorf("%w: the server returned %s", ErrUnreachable, status)
+		return cause
 	}
 	safe := errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded) || errors.Is(err, fetch.ErrSilent)
 	for at := (*url.Error)(nil); errors.As(err, &at); err = at.Err {
 		safe = at.Op != "parse" && !strings.Contains(at.Err.Error(), "Location header")
 	}
 	if !safe {
-		err = errors.New("unexpected response, or login required; try " + login)
+		err = finding.WithNext(errors.New("unexpected response, or login required"), finding.Prose("try "+login))
 	}
 	return fmt.Errorf("%w: %w", ErrUnreachable, err)
 }

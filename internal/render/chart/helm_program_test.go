@@ -18,6 +18,7 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // namedTemplate prints which chart was rendered, under which alias.
@@ -59,7 +60,7 @@ func (h helmProgram) renderedBy(source chart.Source, options ...chart.Option) (r
 	}
 	var documents []chart.Document
 	if err == nil {
-		caveat = c.Caveat()
+		caveat = finding.MessageOf(c.Caveat()).String()
 		documents, err = c.Render(h.t.Context(), chart.Rendering{KubeVersion: "1.34.0"})
 	}
 	h.t.Log("ours:", err)

@@ -2,10 +2,13 @@ package chart
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"strings"
 
 	"helm.sh/helm/v3/pkg/chart"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // wantedVersions returns the version or range to fetch for each dependency. Like Helm, it refuses a lock file that was
@@ -14,7 +17,7 @@ func wantedVersions(c *chart.Chart) (versions []string, err error) {
 	from := c.Metadata.Dependencies
 	if c.Lock != nil {
 		if from = c.Lock.Dependencies; !inSync(c) {
-			return nil, fmt.Errorf("%w: the lock file is out of sync with the dependencies; run helm dependency update", ErrUnfit)
+			return nil, finding.WithNext(fmt.Errorf("%w: the lock file is out of sync with the dependencies", ErrUnfit), "run helm dependency update")
 		}
 	}
 	for _, d := range from {
@@ -45,14 +48,15 @@ func inSync(c *chart.Chart) bool {
 		c.Metadata.APIVersion == chart.APIVersionV1 && matches(map[string]any{"dependencies": c.Metadata.Dependencies})
 }
 
-// lockCaveat explains why Argo CD cannot build from the chart's lock file, or returns "". With a lock file, Helm needs
+// lockCaveat explains why Argo CD cannot build from the chart's lock file, or returns nil. With a lock file, Helm needs
 // helm repo add for each repository. Argo CD runs that only for the https:// URLs in Chart.yaml.
-func lockCaveat(c *chart.Chart) string {
+func lockCaveat(c *chart.Chart) error {
 	for _, d := range c.Metadata.Dependencies {
 		unlisted := strings.HasPrefix(d.Repository, "https://") && raw(c, "requirements.yaml") != nil
 		if c.Lock != nil && (unlisted || strings.HasPrefix(d.Repository, "http://")) {
-			return "with a lock file, Argo CD cannot fetch " + d.Name + "; use an https:// repository in Chart.yaml, or delete the lock file"
+			cause := errors.New("with a lock file, Argo CD cannot fetch " + d.Name)
+			return finding.WithNext(cause, "use an https:// repository in Chart.yaml, or delete the lock file")
 		}
 	}
-	return ""
+	return nil
 }

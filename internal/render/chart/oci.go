@@ -16,6 +16,8 @@ import (
 	"oras.land/oras-go/v2"
 	"oras.land/oras-go/v2/registry/remote"
 	"oras.land/oras-go/v2/registry/remote/auth"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 const maxTags = 100_000
@@ -31,7 +33,8 @@ func (s *Store) fromRegistry(ctx context.Context, source reference) (resolved, e
 	}
 	repository, err := remote.NewRepository(name)
 	if err != nil {
-		return resolved{}, fmt.Errorf("%w: invalid registry address; write HOST/PATH in lower case, without a final slash", ErrUnreachable)
+		return resolved{}, finding.WithNext(fmt.Errorf("%w: invalid registry address", ErrUnreachable),
+			"write HOST/PATH in lower case, without a final slash")
 	}
 	client := &auth.Client{Client: &http.Client{Transport: bounded(ctx, source.trust, s.http, maxDownload)}, Cache: auth.NewCache()}
 	if client.Credential, err = s.helm.registryLogin(source.trust, repository.Reference.Registry, user); err != nil {

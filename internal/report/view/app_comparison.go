@@ -28,7 +28,7 @@ const (
 // Wide, it shows a difference of several objects once, and counts those of the last topic that would not fit a screen.
 func (v View) AppComparison(c *appdiff.Comparison) *report.Report {
 	app, other := distinctParts(c.App, c.Against)
-	table := report.Table("", "OBJECT", "FIELD", app, other).With(report.Heading, report.Key)
+	table := report.Table("", "OBJECT", "FIELD", app, other).With(report.Heading)
 	long := report.Group{Title: fmt.Sprintf("LONGER VALUES: - %s, + %s", app, other)}
 	var notes report.Group
 	leftOut, isShortened := 0, false

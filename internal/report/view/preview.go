@@ -154,7 +154,9 @@ func (v View) notCompared(apps []result.App, untouched bool) report.Group {
 		return a.Reason != "" && a.Untouched == untouched && !isInChangedFiles
 	})
 	// A reason reads "SUBJECT: CAUSE", where the subject can be a chart. Without Wide, the same cause gets one entry.
-	cause := func(a result.App) string { return a.Reason[strings.LastIndex(a.Reason, ": ")+1:] }
+	cause := func(a result.App) string {
+		return cmp.Or(a.SharedReason, a.Reason[strings.LastIndex(a.Reason, ": ")+1:])
+	}
 	for _, same := range group.By(apps, func(a result.App) string { return v.pick(cause(a), a.Reason) }) {
 		reason := same[0].Reason
 		if slices.ContainsFunc(same, func(a result.App) bool { return a.Reason != reason }) {

@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // maxInHeading limits a message or a reason in the first line of a preview.
@@ -70,7 +71,7 @@ func appWordsWithCause(apps []result.App, isSelected func(result.App) bool, verb
 	if i < 0 {
 		return ""
 	}
-	cause, _, _ := strings.Cut(apps[i].Reason, "; ") // Advice follows there.
+	cause := apps[i].Why()
 	if n := slices.IndexFunc(apps[i].Findings, isError); n >= 0 {
 		cause = apps[i].Findings[n].Message
 	}
@@ -211,10 +212,26 @@ func (e effect) cause() string {
 	switch e.Kind {
 	case syncrisk.Immutable:
 		return "an immutable field changes"
-	case syncrisk.Refused, syncrisk.BrokenReference, syncrisk.LimitRange, syncrisk.Conflict:
+	case syncrisk.Refused: // The API server's reason has no subject, as in "must be greater than 0".
+		return phrase.Join(": ", shortField(e.Detail), e.Reason)
+	case syncrisk.BrokenReference, syncrisk.LimitRange, syncrisk.Conflict:
 		return e.Reason
 	}
 	return ""
+}
+
+// shortField returns the end of a field's path, such as "resources.requests.memory". It returns "" for a list of several fields.
+func shortField(field string) string {
+	const steps = 3
+	path, err := values.ParsePath(field)
+	if err != nil || len(path) == 0 {
+		return ""
+	}
+	start := max(len(path)-steps, 0)
+	for start > 0 && path[start].Key == "" { // An index needs its list.
+		start--
+	}
+	return path[start:].String()
 }
 
 // subjectInApp is like subject, but also names an app that has namesakes, as in two clusters.

@@ -153,7 +153,7 @@ func TestPreviewHeading(t *testing.T) {
 		"❌ May stop the sync of shop at the Job shop/web: an immutable field changes (": {
 			changed(object("Job", manifest.Changed, syncrisk.Risk{Kind: syncrisk.Immutable, Condition: "if it exists"}))},
 		"⚠️ Warning for shop: the chart does not read it (":          {warned},
-		"⚠️ Has an unknown effect on shop: its chart is missing (":   {{Name: "shop", Result: result.NotCompared, Cause: result.CauseUnavailable, Reason: "its chart is missing; pass --fetch"}},
+		"⚠️ Has an unknown effect on shop: its chart is missing (":   {{Name: "shop", Result: result.NotCompared, Cause: result.CauseUnavailable, Reason: "its chart is missing; pass --fetch", Next: "pass --fetch"}},
 		"ℹ️ Has an unknown effect on shop: plugins are not run (":    {{Name: "shop", Result: result.NotCompared, Cause: result.CausePlugin, Reason: "plugins are not run"}},
 		"⚠️ Changes the Service shop/web (":                          {assuming(result.AssumedAPI)},
 		"ℹ️ Changes the Service shop/web (":                          {assuming(result.AssumedApplication)},

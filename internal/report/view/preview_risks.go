@@ -15,7 +15,11 @@ import (
 )
 
 // risk is a risk of an app, in the words of its table.
-type risk struct{ app, object, detail, reason string }
+type risk struct {
+	app, object, detail, reason string
+	// change is the detail without its condition.
+	change string
+}
 
 // riskKind holds the words for one kind of risk. The table of a severe kind, such as data loss, is never shortened.
 type riskKind struct {
@@ -89,7 +93,7 @@ func (v View) risksByKind(apps []result.App) map[syncrisk.RiskKind][]risk {
 			if r.Reason != "" {
 				name = declaredKind(a) + " " + cmp.Or(a.Application, a.Name)
 			}
-			found[r.Kind] = append(found[r.Kind], risk{a.Name, name, phrase.Join(", ", r.Detail, r.Condition), phrase.Join("; ", r.Reason, r.Next.String())})
+			found[r.Kind] = append(found[r.Kind], risk{a.Name, name, phrase.Join(", ", r.Detail, r.Condition), phrase.Join("; ", r.Reason, r.Next.String()), r.Detail})
 		}
 		for _, o := range a.Objects {
 			for _, r := range o.Risks {
@@ -97,7 +101,7 @@ func (v View) risksByKind(apps []result.App) map[syncrisk.RiskKind][]risk {
 					r.Condition = strings.TrimLeft(strings.TrimPrefix(r.Condition, result.IfDeployed), ", ")
 				}
 				detail := phrase.Join("; ", r.Detail, r.Condition)
-				found[r.Kind] = append(found[r.Kind], risk{a.Name, shortName(o, r.Kind), detail, phrase.Join("; ", r.Reason, r.Next.String())})
+				found[r.Kind] = append(found[r.Kind], risk{a.Name, shortName(o, r.Kind), detail, phrase.Join("; ", r.Reason, r.Next.String()), r.Detail})
 			}
 		}
 	}
@@ -109,7 +113,7 @@ func (kind riskKind) counts(list []risk) (parts []string) {
 	count := len(list)
 	switch kind.RiskKind {
 	case syncrisk.Image:
-		count = len(report.Distinct(list, func(r risk) string { return strings.SplitN(r.detail, "; ", 2)[0] }))
+		count = len(report.Distinct(list, func(r risk) string { return r.change }))
 	case syncrisk.Refused, syncrisk.Immutable, syncrisk.BrokenReference, syncrisk.Conflict: // An object has a risk for each reason.
 		count = len(report.Distinct(list, func(r risk) string { return r.app + "\n" + r.object }))
 	}

@@ -14,11 +14,17 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
+const editsColumn = "EDITS GO TO"
+
 // Sources lists the apps of an Argo CD repository that is no values repo. It only counts the assumed ones, unless the view is wide
 // or there are no others.
 func (v View) Sources(list *argoapps.List, width int) *report.Report {
 	r := sourcesHeading(list)
-	r.Add(v.narrowSources(v.SourceTable(list.Items), width))
+	table := v.narrowSources(v.SourceTable(list.Items), width)
+	if len(list.Items) > 0 && !slices.Contains(table.Header, editsColumn) {
+		r.Summary = "-o wide shows where each app runs, and which file takes its edits."
+	}
+	r.Add(table)
 	listsAssumed := v.Wide || len(list.Items) == 0
 	switch {
 	case len(list.Assumed) == 0:
@@ -40,11 +46,15 @@ func (v View) Sources(list *argoapps.List, width int) *report.Report {
 
 // sourceProblems names the apps that cannot be rendered, by their cause.
 func (v View) sourceProblems(all []argoapps.Listed) report.Group {
-	withProblem := group.Where(all, func(a argoapps.Listed) bool { return a.Problem != "" })
+	var reasons []report.Reason
+	for _, a := range all {
+		if a.Problem != "" {
+			reasons = append(reasons, report.Reason{App: a.App, Text: finding.Prose(a.Problem), Shared: v.pick(a.SharedProblem, "")})
+		}
+	}
 	problems := report.Group{Title: "CANNOT BE RENDERED"}
-	for _, same := range group.By(withProblem, func(a argoapps.Listed) string { return a.Problem }) {
-		names := report.Distinct(same, func(a argoapps.Listed) string { return a.App })
-		problems.Items = append(problems.Items, v.list(names)+": "+same[0].Problem)
+	for _, line := range report.Reasons(reasons, v.list) {
+		problems.Items = append(problems.Items, line.String())
 	}
 	return problems
 }
@@ -87,7 +97,7 @@ func AssumedApps(count int, listedBy string) string {
 
 // SourceTable returns a row for each app.
 func (v View) SourceTable(items []argoapps.Listed) report.Group {
-	table := report.Table("", "APP", "SOURCE", "DESTINATION", "EDITS GO TO").With(report.Heading)
+	table := report.Table("", "APP", "SOURCE", "DESTINATION", editsColumn)
 	if v.Wide {
 		table.Header = append(table.Header, "REPO", "APPLICATION")
 	}
@@ -105,9 +115,10 @@ func (v View) SourceTable(items []argoapps.Listed) report.Group {
 	return table
 }
 
-// narrowSources leaves the source, and then the destination, to -o wide, until the rows fit a terminal. The width is 0 without one.
+// narrowSources leaves the destination, and then the file, to -o wide, until the rows fit a terminal. The width is 0 without one.
+// An app and its source always stay on one line.
 func (v View) narrowSources(table report.Group, width int) report.Group {
-	for _, name := range []string{"SOURCE", "DESTINATION"} {
+	for _, name := range []string{"DESTINATION", editsColumn} {
 		if excess, _ := table.Excess(width); v.Wide || width == 0 || excess <= 0 {
 			break
 		}

@@ -15,8 +15,8 @@ func TestSourcesLeaveColumnsToWideOutput(t *testing.T) {
 	for width, want := range map[int][]string{
 		0:   {"APP", "SOURCE", "DESTINATION", "EDITS GO TO"},
 		160: {"APP", "SOURCE", "DESTINATION", "EDITS GO TO"},
-		120: {"APP", "DESTINATION", "EDITS GO TO"},
-		80:  {"APP", "EDITS GO TO"},
+		120: {"APP", "SOURCE", "EDITS GO TO"},
+		80:  {"APP", "SOURCE"},
 	} {
 		table := View{}.Sources(list, width).Groups[0]
 		if !slices.Equal(table.Header, want) || len(table.Rows[0]) != len(want) {

@@ -21,7 +21,7 @@ import (
 // "OK", whichever is the worst that applies.
 func (v View) editVerdict(edits *appedit.Edits, effect *result.Report, found sortedFindings) string {
 	if edits.Refused() {
-		return "Refused: " + v.refusal(edits, len(found.errors)) + "."
+		return "Refused: " + v.refusal(edits, found.errors) + "."
 	}
 	warning := phrase.Join(", and ", promotionWarning(promotionOf(edits)), editWarning(edits, effect, found.warnings))
 	extent := v.extent(edits, effect)
@@ -37,7 +37,7 @@ func (v View) editVerdict(edits *appedit.Edits, effect *result.Report, found sor
 }
 
 // refusal says why an edit is refused.
-func (v View) refusal(edits *appedit.Edits, errors int) string {
+func (v View) refusal(edits *appedit.Edits, errors []finding.Finding) string {
 	var refusing []string
 	for _, a := range edits.Apps {
 		if a.Change.Refused {
@@ -45,10 +45,11 @@ func (v View) refusal(edits *appedit.Edits, errors int) string {
 		}
 	}
 	switch {
-	case refusing != nil && errors == 0: // Only the lack of a place refuses an edit without an error.
+	case refusing != nil && len(errors) == 0: // Only the lack of a place refuses an edit without an error.
 		return "no own file of " + v.list(refusing) + " can take the edit"
 	case refusing != nil:
-		return "the edit of " + v.list(refusing) + " has " + finding.Count(errors, "error")
+		counted := "the edit of " + v.list(refusing) + " has " + finding.Count(len(errors), "error")
+		return phrase.Join(": ", counted, phrase.Cut(errors[0].Path, maxInHeading), Cause(errors[0]))
 	case edits.MissesFields():
 		return missedObjects(edits.Objects)
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -21,9 +22,10 @@ import (
 // This file says what else an edit may change, beside its field.
 
 var (
-	errOtherFields = errors.New("other fields would change with it, as when a patch names an item by its index, or a variable is listed twice; edit the files by hand")
-	errOtherOrder  = errors.New("the items would get another order; edit the files by hand")
-	errOtherValues = errors.New("other containers or objects would get its value too; edit the files by hand")
+	errOtherFields = finding.WithNext(errors.New("other fields would change with it, as when a patch names an item by its index, or a variable is listed twice"),
+		"edit the files by hand")
+	errOtherOrder  = finding.WithNext(errors.New("the items would get another order"), "edit the files by hand")
+	errOtherValues = finding.WithNext(errors.New("other containers or objects would get its value too"), "edit the files by hand")
 )
 
 // check returns an error if a candidate, which has given the field its value, does more than it may.

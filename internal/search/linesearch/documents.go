@@ -16,6 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
@@ -230,7 +231,7 @@ func (d *document) revise(text []byte, editFor func(map[string]any) (valuesedit.
 	revised, err := apply(parsed, []byte(prefix+part), edit)
 	revised = bytes.TrimPrefix(revised, []byte(prefix))
 	if json.Valid([]byte(part)) && !json.Valid(revised) {
-		return nil, fmt.Errorf("%s has it in JSON, where only existing values are changed; edit that file by hand", d.file)
+		return nil, finding.WithNext(fmt.Errorf("%s has it in JSON, where only existing values are changed", d.file), "edit that file by hand")
 	}
 	if inDocument, hasLine := errors.AsType[*values.Error](err); hasLine {
 		inDocument.Line += d.linesAbove

@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -80,9 +81,10 @@ func (a attempt) checkKustomizationForm() error {
 	}
 	switch text := a.text(a.Kustomization); {
 	case !utf8.Valid(text):
-		return fmt.Errorf("%s would take this, but it is not UTF-8; save it as UTF-8, or edit it by hand", a.Kustomization)
+		return finding.WithNext(fmt.Errorf("%s would take this, but it is not UTF-8", a.Kustomization), "save it as UTF-8, or edit it by hand")
 	case json.Valid(text):
-		return fmt.Errorf("%s would take this, but it is JSON, where only existing values are changed; save it as YAML, or edit it by hand", a.Kustomization)
+		return finding.WithNext(fmt.Errorf("%s would take this, but it is JSON, where only existing values are changed", a.Kustomization),
+			"save it as YAML, or edit it by hand")
 	}
 	return nil
 }

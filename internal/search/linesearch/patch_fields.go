@@ -15,6 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -22,8 +23,8 @@ import (
 // This file writes a change into a strategic merge patch.
 
 var (
-	errReplacesList = errors.New("a patch would replace a whole list of the custom resource; write a JSON patch by hand")
-	errReordersList = errors.New("a patch cannot move the items of this list; write a JSON patch by hand")
+	errReplacesList = finding.WithNext(errors.New("a patch would replace a whole list of the custom resource"), "write a JSON patch by hand")
+	errReordersList = finding.WithNext(errors.New("a patch cannot move the items of this list"), "write a JSON patch by hand")
 )
 
 // patchWriter collects the edits that give a patch one change.
