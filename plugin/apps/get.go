@@ -29,7 +29,7 @@ type getOptions struct {
 // NewCmdGet returns the command kubectl apl get.
 func NewCmdGet(streams cli.Streams, env cli.Env) *cobra.Command {
 	o := &getOptions{Command: cli.NewCommand(streams, env, nil)}
-	f := o.Define(o.run, &cobra.Command{
+	f := o.Define(o.runOrAdvise, &cobra.Command{
 		Use:   "get [APP...] [--overrides | --images | --workloads] [-o FORMAT]",
 		Short: "List the apps of a repository, or show one",
 		Long: `Lists each app with its chart, version, overrides and last change, without a

@@ -177,7 +177,7 @@ func AddGroup(root *cobra.Command, title string, commands ...*cobra.Command) {
 func SuggestCommands(root *cobra.Command) {
 	others := map[string][]string{
 		"diff": {"preview", "plan"}, "render": {"template"}, "get": {"describe", "list"}, "history": {"log"},
-		"validate": {"lint"}, "undo": {"revert"}, "set": {"scale"}, "edit": {"patch"},
+		"validate": {"lint"}, "undo": {"revert"},
 	}
 	for _, cmd := range root.Commands() {
 		cmd.SuggestFor = others[cmd.Name()]

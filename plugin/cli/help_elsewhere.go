@@ -1,10 +1,13 @@
 package cli
 
 import (
+	"cmp"
 	"context"
+	"errors"
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -23,6 +26,16 @@ func InsteadOfCommand(ctx context.Context, args []string) error {
 		return nil
 	}
 	switch args[0] {
+	case "scale":
+		return insteadOfScale(splitKubectlLine(args[1:]))
+	case "annotate":
+		return insteadOfMetadata("annotate", "annotations", splitKubectlLine(args[1:]))
+	case "label":
+		return insteadOfMetadata("label", "labels", splitKubectlLine(args[1:]))
+	case "create":
+		return insteadOfCreate(splitKubectlLine(args[1:]))
+	case "tree":
+		return insteadOfTree(splitKubectlLine(args[1:]))
 	case "promote":
 		return finding.Errorf("there is no command promote; copy the images of one app to another with %s",
 			finding.Command("kubectl apl set image --from SOURCE --app TARGET"))
@@ -46,12 +59,23 @@ func flagElsewhere(cmd *cobra.Command, flag string) finding.Advice {
 		finding.Command("kubectl apl get --overrides") + " lists only your own"
 }
 
-// insteadOfDiff says what compares apps outside a values repo, given the arguments of diff.
-func insteadOfDiff(args []string) finding.Advice {
-	if len(args) != 2 {
-		return ""
+// errBareDiff returns the error for a diff without --base or --against, outside a values repo.
+func (c *Command) errBareDiff(ctx context.Context) error {
+	const cause = "diff needs --base or --against here, because it compares only App Platform with a cluster"
+	apps := c.Cmd.Flags().Args()
+	diff := finding.Command("kubectl apl diff", apps...)
+	next := "see what your uncommitted changes do with " + diff.With("--base", "HEAD")
+	git := gitcmd.FindReader(cmp.Or(c.Repo.Dir, "."))
+	for _, branch := range []string{"origin/HEAD", "origin/main", "origin/master"} {
+		if name, err := git.Line(ctx, "rev-parse", "--verify", "--quiet", "--abbrev-ref", branch); err == nil {
+			next += ", or what your branch does with " + diff.With("--base", name)
+			break
+		}
 	}
-	return "compare two apps with " + finding.Command("kubectl apl diff", args[0], "--against", args[1])
+	if len(apps) == 2 {
+		next = "compare two apps with " + finding.Command("kubectl apl diff", apps[0], "--against", apps[1])
+	}
+	return finding.WithNext(errors.New(cause), next)
 }
 
 // InsteadOfRollback says how an ordinary repository goes back to an earlier release, given the arguments of rollback.

@@ -86,7 +86,7 @@ func (c *Command) RefuseInArgoRepo(ctx context.Context, feature string, instead 
 
 // ErrForPlatform returns the error for a feature that needs a values repo. The advice can be empty.
 func ErrForPlatform(feature string, instead finding.Advice) error {
-	const works = "get, values, why, set, patch, edit, validate, render, history, diff --base and diff --against work here"
+	const works = "get, values, why, set, patch, edit, apply, validate, render, history, undo, diff --base and diff --against work here"
 	return finding.Errorf("%s is for App Platform, and this is another Argo CD repository; %s", feature, cmp.Or(instead, works))
 }
 
@@ -101,12 +101,10 @@ func (c *Command) explainMissingRepo(ctx context.Context, err error) error {
 		return c.withOtherRepos(err)
 	}
 	feature := strings.TrimPrefix(c.Cmd.CommandPath(), c.Cmd.Root().CommandPath()+" ")
-	var instead finding.Advice
 	if feature == "diff" {
-		feature = "diff without --base or --against"
-		instead = insteadOfDiff(c.Cmd.Flags().Args())
+		return c.errBareDiff(ctx)
 	}
-	return fmt.Errorf("%w\n%w", ErrForPlatform(feature, instead), err)
+	return fmt.Errorf("%w\n%w", ErrForPlatform(feature, ""), err)
 }
 
 // withOtherRepos rewords errNoRepo for a command that would also take another Argo CD repository.

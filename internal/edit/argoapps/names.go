@@ -2,6 +2,7 @@ package argoapps
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"path"
 	"slices"
@@ -82,6 +83,9 @@ func meantBy(apps []*App, name string) []*App {
 	return group.Where(apps, func(a *App) bool { return slices.Contains(named, a.Pair) })
 }
 
+// ErrNoApp begins the error for a name that fits no app.
+var ErrNoApp = errors.New("no app is named")
+
 // Named returns the apps that a name or a pattern fits, or an error if there is none.
 func Named(apps []*App, name string) ([]*App, error) {
 	if matching := meantBy(apps, name); len(matching) > 0 {
@@ -90,22 +94,8 @@ func Named(apps []*App, name string) ([]*App, error) {
 	if err := namedLikeUnknown(apps, name); err != nil {
 		return nil, err
 	}
-	hint := cmp.Or(listFor(name), finding.Prose(phrase.Suggest(name, ApplicationNames(apps))))
-	return nil, finding.Errorf("no app is named %q%s", name, cmp.Or(hint, finding.Prose(firstUnparsed(apps)), "; list the apps with "+
-		finding.Command("kubectl apl get")))
-}
-
-// listFor returns the end of the error for a word that kubectl get takes as a kind, or "".
-func listFor(word string) finding.Advice {
-	switch strings.TrimSuffix(strings.ToLower(word), "s") {
-	case "app", "application":
-		return "; " + finding.Command("kubectl apl get") + " lists the apps, and " + finding.Command("kubectl apl get NAME") + " shows one"
-	case "workload", "deployment":
-		return "; list the workloads with " + finding.Command("kubectl apl get --workloads")
-	case "image":
-		return "; list the images with " + finding.Command("kubectl apl get --images")
-	}
-	return ""
+	hint := finding.Prose(cmp.Or(phrase.Suggest(name, ApplicationNames(apps)), firstUnparsed(apps)))
+	return nil, finding.Errorf("%w %q%s", ErrNoApp, name, cmp.Or(hint, "; list the apps with "+finding.Command("kubectl apl get")))
 }
 
 // namedLikeUnknown returns an error if a set may give a name to an app for a cluster or a pull request that git does not show.
