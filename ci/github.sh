@@ -162,7 +162,7 @@ preview() {
 	! is_clean "$code" "$tmp/report" || create=false
 	printf 'file=%s\ncreate=%s\n' "$file" "$create" >>"$GITHUB_OUTPUT"
 	[ -z "$problem" ] || finish 2 "$problem"
-	[ "$code" -eq 0 ] || finish 1 "$(blocked_text "$tmp/report"); $report_place shows it"
+	[ "$code" -eq 0 ] || finish 1 "$(blocked_text); $report_place shows it"
 	if [ "$verdict" -ne 0 ] && findings_block; then
 		[ "$verdict" -eq 1 ] || finish 2 "validate could not check the change; the step's log has the cause"
 		finish 1 "Blocked: validate finds a mistake in this change (validate-fail-on: ${APL_VALIDATE_FAIL_ON:-error}); $report_place shows it"

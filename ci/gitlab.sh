@@ -154,7 +154,7 @@ fi
 
 [ -z "$problem" ] || fail "$problem"
 if [ "$code" -ne 0 ]; then
-	echo "error: $(blocked_text "$tmp/page"); the preview shows it" >&2
+	echo "error: $(blocked_text); the preview shows it" >&2
 	exit "$code"
 fi
 exit "$verdict"

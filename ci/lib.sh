@@ -100,8 +100,9 @@ name_base() {
 	in_clone update-ref "$ref" "$base" 2>/dev/null || trap - EXIT
 }
 
-# compare BRANCH FORMAT prints the preview against $base, a commit of the target branch.
+# compare BRANCH FORMAT prints the preview against $base, a commit of the target branch. result_field has its result.
 compare() (
+	export KUBECTL_APL_RESULT_FILE="$tmp/result"
 	name_base "$1"
 	set -- -o "$2"
 	case "$APL_ARGS $APL_DIFF_ARGS" in *--fail-on*) ;; *) APL_FAIL_ON=${APL_FAIL_ON:-harm} ;; esac
@@ -116,6 +117,11 @@ compare() (
 	apl diff "$APL_DIFF_ARGS" "$@"
 )
 
+# result_field NAME prints a field of the last preview's result, or nothing.
+result_field() {
+	[ ! -f "$tmp/result" ] || sed -n "s/^$1=//p" "$tmp/result"
+}
+
 # has_report CODE FILE succeeds if diff wrote a whole report.
 has_report() {
 	[ "$1" -le 1 ] && [ -s "$2" ]
@@ -124,7 +130,7 @@ has_report() {
 # is_clean CODE FILE succeeds if diff found no difference and left nothing out, and nothing warns. The code tells only
 # whether the change is blocked.
 is_clean() {
-	[ "$1" -eq 0 ] && ! grep -qs -e 'Passes --fail-on' -e '^### ⚠' -e '^### ❌' "$2" "$tmp/findings"
+	[ "$1" -eq 0 ] && [ "$(result_field clean)" = true ] && ! grep -qs -e '^### ⚠' -e '^### ❌' "$2" "$tmp/findings"
 }
 
 # is_values_repo succeeds if the input path is a values repo of App Platform, by the same signs as kubectl-apl has.
@@ -202,9 +208,9 @@ with_findings() {
 	awk -f "$root/ci/comment.awk" "$tmp/findings" "$tmp/previewed"
 }
 
-# blocked_text REPORT prints why the job fails, from the sentence in which the report names the conditions that the change meets.
+# blocked_text prints why the job fails, from the conditions of --fail-on that the change meets.
 blocked_text() {
-	met=$(sed -n 's/.*Fails --fail-on \([a-z,-]*\)\..*/\1/p' "$1" | head -n 1)
+	met=$(result_field met)
 	case ",$met," in
 	*,data-loss,*) effect='loses data' ;;
 	*,refused,* | *,immutable,*) effect='fails a sync' ;; # A refused object meets failed too.

@@ -3,6 +3,7 @@ package apps
 import (
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -28,6 +29,9 @@ func (o *diffOptions) finishPreview(previewed *result.Report, root string, failO
 			return slices.Contains(failOn, result.Harm) || slices.Contains(found, f.Rule)
 		}
 		r.Add(view.Accepted(previewed, group.Where(previewed.Stopping(), isBlocking)))
+		if err := o.writeFailOnResult(previewed, found); err != nil {
+			return err
+		}
 		return o.Finish(r, previewed, len(found) > 0, cli.Outcome{Text: failOnOutcome(previewed, failOn, found)})
 	}
 	err := o.Finish(r, previewed, false, cli.Outcome{})
@@ -42,6 +46,22 @@ func (o *diffOptions) finishPreview(previewed *result.Report, root string, failO
 	return nil
 }
 
+// writeFailOnResult writes the result of --fail-on to the file that KUBECTL_APL_RESULT_FILE names, if any. The scripts in ci/ read
+// it beside a report for people, which saves them a second preview with -o json.
+func (o *diffOptions) writeFailOnResult(previewed *result.Report, metConditions []string) error {
+	const variable = "KUBECTL_APL_RESULT_FILE"
+	file := o.Getenv(variable)
+	if file == "" {
+		return nil
+	}
+	isClean := len(metConditions) == 0 && !previewed.Differs() && !previewed.Incomplete()
+	fields := fmt.Sprintf("met=%s\nclean=%t\n", strings.Join(metConditions, ","), isClean)
+	if err := os.WriteFile(file, []byte(fields), 0o600); err != nil {
+		return fmt.Errorf("write the file of %s: %w", variable, err)
+	}
+	return nil
+}
+
 // failOnOutcome returns the sentence that explains the exit code under --fail-on. metConditions are the conditions of
 // the flag that the preview meets.
 func failOnOutcome(previewed *result.Report, failOn result.FailOn, metConditions []string) string {
@@ -51,7 +71,6 @@ func failOnOutcome(previewed *result.Report, failOn result.FailOn, metConditions
 	if !previewed.Differs() && !previewed.Incomplete() {
 		return "" // The run would pass without --fail-on too.
 	}
-	// The scripts in ci/ look for these words to see that a run passes only because of the flag.
 	passes := "Passes --fail-on " + strings.Join(failOn, ",")
 	isUnknown := func(a result.App) bool { return a.Result == result.Failed || (a.Reason != "" && !a.Untouched) }
 	switch {
