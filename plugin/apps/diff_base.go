@@ -79,7 +79,7 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 	p.request.Manifests = o.View().ShowsWholeChanges()
 	result, err := o.checkChange(ctx, p)
 	if err != nil {
-		return err
+		return o.repoOptions().orMissingCharts(ctx, p.request.Apps, err)
 	}
 	if age := p.request.Cluster.Age(o.Env.Now()); age != "" {
 		result.Notes = append(result.Notes, age)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -14,7 +15,7 @@ import (
 // The apps are looked at first, because a root app is often named "apps".
 func (o *getOptions) runOrAdvise(ctx context.Context, names []string) error {
 	err := o.run(ctx, names)
-	isUnknown := errors.Is(err, inventory.ErrNoApp) || errors.Is(err, argoapps.ErrNoApp)
+	isUnknown := errors.Is(err, inventory.ErrNoApp) || errors.Is(err, argoapps.ErrNoApp) || errors.Is(err, graph.ErrNoApp)
 	if !isUnknown || len(names) == 0 {
 		return err
 	}
@@ -22,6 +23,11 @@ func (o *getOptions) runOrAdvise(ctx context.Context, names []string) error {
 	switch strings.TrimSuffix(strings.ToLower(names[0]), "s") {
 	case "app", "application", "all":
 		command = command.With(names[1:]...)
+		for _, name := range []string{"overrides", "images", "workloads"} {
+			if o.Has(name) {
+				command = command.With("--" + name)
+			}
+		}
 	case "workload", "deployment", "deploy", "statefulset", "pod":
 		command = command.With("--workloads")
 	case "image":

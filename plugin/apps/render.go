@@ -128,7 +128,8 @@ func (o *diffOptions) export(ctx context.Context, names []string, options output
 		return nil, err
 	}
 	defer found.Close()
-	return found.Render(ctx, names, options)
+	apps, err := found.Render(ctx, names, options)
+	return apps, o.repoOptions().orMissingCharts(ctx, names, err)
 }
 
 // exportWithObject is like export, but a KIND/NAME after the names of apps selects one of their objects. A name such as docs/wiki

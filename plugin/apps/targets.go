@@ -11,6 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
@@ -90,6 +92,23 @@ func (o *repoOptions) appsOfObjects(ctx context.Context, names []string) ([]stri
 		}
 	}
 	return names, nil
+}
+
+// orMissingCharts returns the error of a command that has taken its names from appsOfObjects. If a name fits no app, and a missing
+// chart may have an object of that name, it returns the error that says so.
+func (o *repoOptions) orMissingCharts(ctx context.Context, names []string, err error) error {
+	i := slices.IndexFunc(names, func(name string) bool { return workload.ParseName(name).HasBuiltInKind() })
+	if i < 0 || !errors.Is(err, graph.ErrNoApp) {
+		return err
+	}
+	repo, _, errSearch := o.withoutWarnings().open(ctx, purpose{names: names[i : i+1], onlyLists: true})
+	switch {
+	case errSearch == nil:
+		repo.Close()
+	case errors.Is(errSearch, chart.ErrOffline):
+		return errSearch
+	}
+	return err
 }
 
 // completeTargets returns the shell completion for an app or a KIND/NAME. Matching apps come first. Without one, it

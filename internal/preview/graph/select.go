@@ -1,6 +1,7 @@
 package graph
 
 import (
+	"errors"
 	"slices"
 	"strings"
 
@@ -91,9 +92,12 @@ func SelectAsNew(pairs []*Pair, isNew func(*Pair) bool) {
 	}
 }
 
+// ErrNoApp begins the error of ErrNoneNamed.
+var ErrNoApp = errors.New("no Application is named")
+
 // ErrNoneNamed returns the error for a name that fits none of the pairs.
 func ErrNoneNamed(name string, pairs []*Pair) error {
-	return finding.Errorf("no Application is named %q%s", name, hint(name, pairs))
+	return finding.Errorf("%w %q%s", ErrNoApp, name, hint(name, pairs))
 }
 
 // hint returns the end of the message about an unknown name.
