@@ -142,6 +142,19 @@ func (s classSite) move(t *testing.T, customs ...string) {
 	}
 }
 
+// changedRender returns a file with the app's objects, in which the example's value is typed.
+func (s classSite) changedRender(t *testing.T) string {
+	_, objects, stderr := s.apl(t, "render", "web", "--offline", "--charts", s.charts)
+	field := map[string]string{"members": "(replicas:) 3", "replicas": "(replicas:) 2", "level": `(LEVEL\s+value:) .*`, "hook": `(HOOK\s+value:) .*`}
+	changed := regexp.MustCompile(field[s.key]).ReplaceAll(objects, []byte("$1 "+s.value))
+	if bytes.Equal(changed, objects) {
+		t.Fatalf("the render lacks the field of %s: %s%s", s.key, objects, stderr)
+	}
+	file := filepath.Join(t.TempDir(), "objects.yaml")
+	fixture.Check(t, os.WriteFile(file, changed, 0o600))
+	return file
+}
+
 // try runs a command without a terminal. It fails unless the command commits exactly if it should, and says why not.
 func (s classSite) try(t *testing.T, shouldCommit bool, args ...string) {
 	t.Helper()
@@ -269,6 +282,10 @@ func classWriters() map[string]func(*testing.T, classSite) {
 		"patch": func(t *testing.T, s classSite) {
 			s.move(t)
 			s.tryAsPerson(t, slices.Concat([]string{"patch", "--write"}, s.patch)...)
+		},
+		"apply": func(t *testing.T, s classSite) {
+			s.move(t)
+			s.tryAsPerson(t, "apply", "-f", s.changedRender(t), "--write")
 		},
 		"hook": func(t *testing.T, s classSite) { s.tryGate(t, "validate", "--staged") },
 		"job":  func(t *testing.T, s classSite) { s.tryGate(t, "diff", "--base", "HEAD", "--fail-on", "harm") },

@@ -22,7 +22,7 @@ var rulesWithOtherTests = map[string]string{
 	"the scripts values_set*":      "unknown-key override-go-map custom-without-effect key-without-effect change-overridden null-dropped",
 	"the scripts diff_base*":       "entry-unmatched variable-order password-random chart-key-gone rolling-sync-stalls signature-required",
 	"the scripts of chart":         "upgrade-breaking adopt-unproven adopt-objects adopt-prunes",
-	"the scripts of their command": "undo-overwrites root-app-stalls root-app-failing remove-data object-pruned object-immutable",
+	"the scripts of their command": "undo-overwrites apply-overwrites root-app-stalls root-app-failing remove-data object-pruned object-immutable",
 	// The preview has these problems as refused, object-dropped and preview-failed.
 	"the other columns of TestOneVerdict": "chart-refused values-dropped values-render app-at-risk object-refused",
 }

@@ -41,9 +41,9 @@ func (r *renderedApp) withPresentHashes(ctx context.Context, text string) string
 // withComputedChecksums returns a wanted object with today's value of each checksum that a chart computes. A saved one is that of
 // other data, and an override would keep the pods from restarting.
 func (t Target) withComputedChecksums(wanted map[string]any) map[string]any {
-	charts := t.app.KustomizedCharts()
-	if t.app.Chart != nil {
-		charts = []appedit.App{t.app.App}
+	charts := []appedit.App{t.app.App}
+	if t.app.Chart == nil {
+		charts = t.app.KustomizedCharts()
 	}
 	for _, c := range treediff.Changes(t.Object.Tree, wanted) {
 		if len(charts) == 0 || !appdiff.IsChecksum(c.Path, c.Before, c.After) {

@@ -112,6 +112,7 @@ func (r *renderedApp) command(name, flags string) finding.Advice {
 // objects returns the app's rendered objects for which isWanted is true. To save parsing, it first calls isWanted with
 // only the kind and group of a document, if plainKind can read them.
 func (r *renderedApp) objects(isWanted func(manifest.ID) bool) (targets []Target) {
+	isListed := map[manifest.ID]bool{}
 	for _, text := range r.output.Texts {
 		if kind, isPlain := plainKind(text.Content); isPlain && !isWanted(kind) {
 			continue
@@ -121,8 +122,10 @@ func (r *renderedApp) objects(isWanted func(manifest.ID) bool) (targets []Target
 			if !isWanted(o.ID) {
 				continue
 			}
-			// Argo CD applies the last of two copies.
-			targets = slices.DeleteFunc(targets, func(earlier Target) bool { return earlier.Object.ID == o.ID })
+			if isListed[o.ID] { // Argo CD applies the last of two copies.
+				targets = slices.DeleteFunc(targets, func(earlier Target) bool { return earlier.Object.ID == o.ID })
+			}
+			isListed[o.ID] = true
 			targets = append(targets, Target{app: r, Object: o, template: text.Source})
 		}
 	}

@@ -63,6 +63,7 @@ type undoing struct {
 	name    string
 	sources []*renderedApp
 	today   []manifest.Text
+	change  releases.AppChange
 	releases.Inverse
 }
 
@@ -89,12 +90,12 @@ func Undo(ctx context.Context, repo appedit.Repo, request UndoRequest) (Undone, 
 		change.missed = append(a.missedConflicts(later), change.missed...)
 	}
 	undone.IsDone = len(change.missed) == 0 && !slices.ContainsFunc(apps, func(a undoing) bool { return !a.IsDone() })
-	undone.Edits, err = changeExactly(ctx, repo, e.wanted, apps, change)
+	undone.Edits, err = request.change(ctx, repo, e.wanted, apps, change)
 	return undone, err
 }
 
-// changeExactly is like changeObjects, but refuses an edit that changes more of the apps than is wanted.
-func changeExactly(ctx context.Context, repo appedit.Repo, wanted []wantedObject, apps []undoing, request changeRequest) (*appedit.Edits, error) {
+// change is like changeObjects, but prefers to remove the overrides that the commit has added.
+func (r UndoRequest) change(ctx context.Context, repo appedit.Repo, wanted []wantedObject, apps []undoing, request changeRequest) (*appedit.Edits, error) {
 	if len(request.missed) > 0 {
 		return changeApps(ctx, repo, nil, request)
 	}
@@ -102,6 +103,16 @@ func changeExactly(ctx context.Context, repo appedit.Repo, wanted []wantedObject
 	if err != nil {
 		return nil, err
 	}
+	if removals := withoutAddedOverrides(ctx, searched, apps, r.Undo, scopeOf(wanted)); removals != nil {
+		if edits, err := changeExactly(ctx, repo, removals, apps, request); err == nil && !edits.Refused() {
+			return edits, nil
+		}
+	}
+	return changeExactly(ctx, repo, searched, apps, request)
+}
+
+// changeExactly is like changeApps, but refuses an edit that changes more of the apps than is wanted.
+func changeExactly(ctx context.Context, repo appedit.Repo, searched []*appChange, apps []undoing, request changeRequest) (*appedit.Edits, error) {
 	edits, err := changeApps(ctx, repo, searched, request)
 	if unproven, isUnproven := errors.AsType[unprovenError](err); isUnproven {
 		request.missed = append(request.missed, unproven.missed)
@@ -163,6 +174,7 @@ func (f *finder) undoing(ctx context.Context, change releases.AppChange) (a undo
 		return a, "the app is gone, or has another name now"
 	}
 	a.name = change.App
+	a.change = change
 	a.sources, err = f.sourcesOf(ctx, refs)
 	if err != nil {
 		return a, err.Error()

@@ -1,0 +1,62 @@
+package releases
+
+import (
+	"bytes"
+	"context"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// This file says what a commit has added to an app's files, which an undo had better remove than set to the earlier value.
+
+// AddsKey reports whether the commit has put a key into a layer of the app's values that lacked it.
+func (a AppChange) AddsKey(key values.Path) bool {
+	earlier := a.transition.earlier.layersWith(key)
+	return slices.ContainsFunc(a.transition.later.layersWith(key), func(layer string) bool { return !slices.Contains(earlier, layer) })
+}
+
+// layersWith returns a name for each layer of the app's charts that has a key.
+func (v *version) layersWith(key values.Path) (names []string) {
+	for _, in := range v.pair.After.Inputs {
+		for _, chart := range in.Charts {
+			layers, _ := chart.Layers() // The app has been rendered from them.
+			for _, layer := range layers {
+				if _, hasKey := values.Lookup(layer.Values, key); hasKey {
+					names = append(names, chart.ReleaseName+" "+layer.Name+" "+layer.Field)
+				}
+			}
+		}
+	}
+	return names
+}
+
+// Reverted returns those of today's texts that the commit has changed, without that change. A file that the commit has added has no
+// text. It leaves out a file in which a later change is in the way.
+func (u *Undo) Reverted(ctx context.Context, today map[string][]byte) map[string][]byte {
+	blobs := u.request.Clone.Blobs()
+	defer blobs.Close()
+	reverted := map[string][]byte{}
+	isKept := func(file history.ChangedFile) bool { return today[file.Path] != nil && file.After != "" }
+	for _, file := range group.Where(u.step.Files, isKept) {
+		after, err := blobs.Read(ctx, file.After, maxComparedFile)
+		if err != nil {
+			continue
+		}
+		if file.Before == "" {
+			if bytes.Equal(after, today[file.Path]) {
+				reverted[file.Path] = nil
+			}
+			continue
+		}
+		before, err := blobs.Read(ctx, file.Before, maxComparedFile)
+		merged, conflicts := treediff.Apply(treediff.Diff(string(after), string(before)), string(today[file.Path]))
+		if text, isText := merged.(string); err == nil && isText && len(conflicts) == 0 {
+			reverted[file.Path] = []byte(text)
+		}
+	}
+	return reverted
+}
