@@ -2,20 +2,13 @@ package releases
 
 import (
 	"context"
-	"maps"
-	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
-
-// A search for a commit that a proposal takes back reads the lines of maxRead commits, and renders at most maxRendered of those.
-const maxRead, maxRendered = 200, 8
 
 // Proposal is a change of an app's objects that is not committed yet.
 type Proposal struct {
@@ -85,69 +78,4 @@ func (p Proposal) undoes(o objectChange) bool {
 func isOpenIn(edit treediff.Edit, object map[string]any) bool {
 	edited, conflicts := treediff.Apply([]treediff.Edit{edit}, object)
 	return len(withoutNarrowed(conflicts)) == 0 && !values.Equal(edited, object)
-}
-
-// suspects returns the IDs of the recent commits that the proposal may take back, judged by their lines.
-func (p Proposal) suspects(ctx context.Context, dir string) (ids []string, _ error) {
-	clone, err := history.Open(ctx, dir)
-	if err != nil {
-		return nil, err
-	}
-	steps, err := clone.Steps(ctx, "HEAD", p.Paths, maxRead)
-	if err != nil {
-		return nil, err
-	}
-	blobs := clone.Blobs()
-	defer blobs.Close()
-	brought, dropped := p.words()
-	var indirect []string
-	for _, step := range group.Where(steps, func(step history.Step) bool { return step.Parent != "" }) {
-		hunks, areKnown := hunksOf(ctx, blobs, step)
-		switch {
-		case slices.ContainsFunc(hunks, func(h hunk) bool { return hasOnly(h.removed, h.added, brought) || hasOnly(h.added, h.removed, dropped) }):
-			ids = append(ids, step.ID)
-		case !areKnown, slices.ContainsFunc(hunks, hunk.mayChangeAnything):
-			indirect = append(indirect, step.ID)
-		}
-	}
-	const fewIndirect = 2 // An older render would lack the newest of them too.
-	ids = slices.Concat(ids[:min(len(ids), maxRendered-fewIndirect)], indirect[:min(len(indirect), fewIndirect)])
-	return ids, nil
-}
-
-// words returns the words that the proposal brings into a field, and those that it drops from a field which gets no new ones.
-func (p Proposal) words() (brought, dropped map[string]bool) {
-	brought, dropped = map[string]bool{}, map[string]bool{}
-	for _, o := range p.Objects {
-		for _, c := range treediff.Changes(values.AsInFile(o.Today), values.AsInFile(o.Wanted)) {
-			before, after := wordsOfValue(c.Before), wordsOfValue(c.After)
-			lost := maps.Clone(before)
-			maps.DeleteFunc(lost, func(word string, _ bool) bool { return after[word] })
-			maps.DeleteFunc(after, func(word string, _ bool) bool { return before[word] })
-			maps.Copy(brought, after)
-			if text, isText := c.Before.(string); len(after) == 0 || (isText && strings.Contains(text, "\n")) {
-				maps.Copy(dropped, lost)
-			}
-		}
-	}
-	return brought, dropped
-}
-
-// hasOnly reports whether some lines have one of some words, and other lines lack that word.
-func hasOnly(lines, others []string, words map[string]bool) bool {
-	inOthers := wordsOf(strings.Join(others, ""))
-	for word := range wordsOf(strings.Join(lines, "")) {
-		if words[word] && !inOthers[word] {
-			return true
-		}
-	}
-	return false
-}
-
-// indirectChange matches a line whose change can alter any field: a version, a revision, a switch, or an action of a template.
-var indirectChange = regexp.MustCompile(`(?i)(version|revision)"?:|\b(true|false)\b|\{\{`)
-
-// mayChangeAnything reports whether a hunk can change fields whose values it does not have.
-func (h hunk) mayChangeAnything() bool {
-	return slices.ContainsFunc(slices.Concat(h.removed, h.added), indirectChange.MatchString)
 }
