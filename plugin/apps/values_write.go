@@ -152,8 +152,15 @@ func (o *valuesOptions) writeEdit(ctx context.Context, edits *appedit.Edits, r *
 	d := o.Decide(edits.Brought())
 	goesOnToPush := o.Push && d.Answer == decision.GoOn
 	keepsUserWaiting := o.asksBeforePush() || o.Write().Wait
+	reportsFirst := o.Asks(d) || (goesOnToPush && keepsUserWaiting)
+	if reportsFirst { // A write that cannot begin must not get an "OK" or a question.
+		if err := edits.Override.Obstacle(ctx, o.Deps()); err != nil {
+			r.Verdict = ""
+			return o.Finish(r, editData(edits), false, cli.Outcome{Err: err, Partial: true})
+		}
+	}
 	switch {
-	case o.HumanReadable() && (o.Asks(d) || (goesOnToPush && keepsUserWaiting)):
+	case o.HumanReadable() && reportsFirst:
 		if err := o.Print(r, false); err != nil {
 			return err
 		}

@@ -58,6 +58,17 @@ func Override(ctx context.Context, deps move.Deps, request OverrideRequest) (mov
 	return written, err
 }
 
+// Obstacle returns the error with which Override would stop before it writes, such as for a detached HEAD, or nil.
+func (r OverrideRequest) Obstacle(ctx context.Context, deps move.Deps) error {
+	write := r.Write
+	write.DryRun = true
+	planned, err := deps.CommitAndWait(ctx, write, move.Awaited{}, r.plan)
+	if err != nil {
+		return err
+	}
+	return planned.Obstacle
+}
+
 // begin returns the plan of the commit. If there is something to commit or to push, it also records in the git folder that
 // the edit is unfinished.
 func (r OverrideRequest) begin(repo *gitrepo.Repo) (commit.Plan, error) {
