@@ -95,6 +95,9 @@ func TestOrderOfVariables(t *testing.T) {
 		"it is new":           {base: env(host), change: env(url, host), want: "variable-order"},
 		"the right order":     {base: env(host), change: env(host, url)},
 		"it was wrong before": {base: env(url, host), change: env(url, host, "{name: PORT, value: '1'}")},
+		"its variable goes":   {base: env(host, url), change: env(url), want: "broken-reference"},
+		"it never had one":    {base: env(url), change: env(url, "{name: PORT, value: '1'}")},
+		"envFrom may have it": {base: env(host, url), change: files{"web/web.yaml": webWith("env: [" + url + "], envFrom: [{secretRef: {name: db, optional: true}}]")}},
 		"an escaped name":     {base: env(host), change: env("{name: URL, value: '$$(HOST)'}", host)},
 	})
 }

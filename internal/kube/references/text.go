@@ -60,10 +60,29 @@ func AddressOf(o manifest.Object, service Target) values.Path {
 // Variable is a $(NAME) in a container that its own list of variables does not define. Kubernetes leaves such a text as
 // it is, unless envFrom has the name.
 type Variable struct {
-	Name string
-	At   values.Path
+	Container, Name string
+	At              values.Path
 	// Defined holds the names that the container does define.
-	Defined []string
+	Defined    []string
+	HasEnvFrom bool
+}
+
+// IsDefinedIn reports whether the variable's container has the variable in its list in another version of the object.
+func (v Variable) IsDefinedIn(o manifest.Object) bool {
+	pod, _ := workload.PodOf(o)
+	for _, container := range inContainers(pod.Template, "*") {
+		if kubefields.NestedString(container.value, "name") == v.Container {
+			return slices.Contains(variablesOf(container.value), v.Name)
+		}
+	}
+	return false
+}
+
+func variablesOf(container any) (names []string) {
+	for _, name := range find(container, "env.*.name") {
+		names = append(names, fmt.Sprint(name.value))
+	}
+	return names
 }
 
 var variable = regexp.MustCompile(`\$+\((\w+)\)`)
@@ -72,17 +91,19 @@ var variable = regexp.MustCompile(`\$+\((\w+)\)`)
 func UndefinedVariables(o manifest.Object) (undefined []Variable) {
 	pod, _ := workload.PodOf(o)
 	for _, container := range inContainers(pod.Template, "*") {
-		if pod.OperatorOwns(kubefields.NestedString(container.value, "name")) {
-			continue
+		v := Variable{
+			Container: kubefields.NestedString(container.value, "name"), Defined: variablesOf(container.value),
+			HasEnvFrom: len(find(container.value, "envFrom.*")) > 0,
 		}
-		var defined []string
-		for _, name := range find(container.value, "env.*.name") {
-			defined = append(defined, fmt.Sprint(name.value))
+		if pod.OperatorOwns(v.Container) {
+			continue
 		}
 		for _, text := range slices.Concat(find(container.value, "env.*.value"), find(container.value, "command.*"), find(container.value, "args.*")) {
 			for _, match := range variable.FindAllStringSubmatch(fmt.Sprint(text.value), -1) {
-				if !strings.HasPrefix(match[0], "$$") && !slices.Contains(defined, match[1]) {
-					undefined = append(undefined, Variable{Name: match[1], At: pod.Field(slices.Concat(container.at, text.at)), Defined: defined})
+				if !strings.HasPrefix(match[0], "$$") && !slices.Contains(v.Defined, match[1]) {
+					v.Name = match[1]
+					v.At = pod.Field(slices.Concat(container.at, text.at))
+					undefined = append(undefined, v)
 				}
 			}
 		}

@@ -14,7 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// This file finds what an app does provide, but too late.
+// This file finds what an app provides too late, and the variables that it no longer provides.
 
 // lateObjects finds the pods of a hook or of an early wave that need a new object of a later step. The sync waits for those pods,
 // so it never gets to that step.
@@ -81,6 +81,25 @@ func (x *index) lateVariables(_ context.Context, p *graph.Pair) (problems []Prob
 			note := newNote(p, RuleVariableOrder, finding.Warning, nameOf(o.ID)+": "+reason, finding.Prose(next)).about(o)
 			note.Note.At = use.At
 			problems = append(problems, note)
+		}
+	}
+	return onePerReason(problems)
+}
+
+// lostVariables finds a $(NAME) whose container no longer defines NAME, and cannot get it from envFrom.
+func (x *index) lostVariables(_ context.Context, p *graph.Pair) (problems []Problem) {
+	for _, e := range x.edits(p) {
+		if !e.IsSent() {
+			continue
+		}
+		o := e.Placed()
+		for _, v := range references.UndefinedVariables(o) {
+			if v.HasEnvFrom || !v.IsDefinedIn(e.PlacedBefore()) {
+				continue
+			}
+			reason := "the container " + v.Container + " no longer has the variable " + v.Name + ", so it gets the text $(" + v.Name + ")"
+			next := finding.Prose("keep " + v.Name + ", or change what refers to it too")
+			problems = append(problems, Problem{Pair: p, Object: o, Risk: newRisk(syncrisk.BrokenReference, v.At, reason, next, "")})
 		}
 	}
 	return onePerReason(problems)

@@ -66,8 +66,8 @@ func Find(ctx context.Context, c Change) []Problem {
 	stages := []stage{
 		(*index).strayApplication, (*index).notPermitted, (*index).sharedObjects, (*index).missingNamespaces, (*index).refusedNamespace,
 		(*index).brokenByDefinitions, (*index).olderVersions, (*index).forbiddenPods, (*index).limitedPods, (*index).movedSeals,
-		(*index).brokenByLosses, (*index).newReferences, (*index).lateObjects, (*index).lateVariables, (*index).movedPorts, (*index).updatedImages,
-		(*index).neededSignature,
+		(*index).brokenByLosses, (*index).newReferences, (*index).lateObjects, (*index).lateVariables, (*index).lostVariables,
+		(*index).movedPorts, (*index).updatedImages, (*index).neededSignature,
 	}
 	found := make([][]Problem, len(c.Pairs))
 	_ = concurrent.Each(ctx, c.Pairs, func(i int, p *graph.Pair) {
