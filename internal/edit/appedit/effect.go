@@ -46,10 +46,9 @@ func (e *Edits) previewBase(ctx context.Context, repo Repo, write move.Write) (s
 // edited apps, or of all apps if allApps is set, and at .apl.yaml if that file lists accepted secrets. It skips the files
 // that the edit writes, because Override checks those.
 func (e *Edits) checkCommitted(ctx context.Context, repo Repo, tree move.WorkTree, allApps bool) error {
-	var files, written []string
+	var files []string
 	for _, edited := range e.Apps {
 		files = append(files, edited.files.onlyRead()...)
-		written = append(written, pathsOf(edited.files.written())...)
 	}
 	files = append(files, e.Uncommitted()...)
 	if allApps {
@@ -59,7 +58,7 @@ func (e *Edits) checkCommitted(ctx context.Context, repo Repo, tree move.WorkTre
 			return err
 		}
 	}
-	files = slices.DeleteFunc(files, func(file string) bool { return slices.Contains(written, file) })
+	files = slices.DeleteFunc(files, e.writesFile)
 	settings, err := move.ReadConfig(tree.Repo)
 	if err != nil {
 		return err
@@ -68,6 +67,23 @@ func (e *Edits) checkCommitted(ctx context.Context, repo Repo, tree move.WorkTre
 		files = append(files, layout.ConfigFile)
 	}
 	return tree.CheckCommitted(files)
+}
+
+// CheckUnmodified returns an error if the edit is going to be committed, and a file in HEAD that its apps are made from has
+// uncommitted changes. Like checkCommitted, it skips the files that the edit writes.
+func (e *Edits) CheckUnmodified(repo Repo) error {
+	if repo.Head == nil {
+		return nil
+	}
+	isSkipped := func(file string) bool {
+		_, isInHead, _ := repo.Head.HeadFile(file) // The commit reports an error.
+		return !isInHead || e.writesFile(file)
+	}
+	return move.WorkTree{Repo: repo.Head}.CheckCommitted(slices.DeleteFunc(e.Uncommitted(), isSkipped))
+}
+
+func (e *Edits) writesFile(file string) bool {
+	return slices.ContainsFunc(e.Apps, func(edited *EditResult) bool { return slices.Contains(pathsOf(edited.files.written()), file) })
 }
 
 // Uncommitted returns the files that the edited apps are made from, and that may have uncommitted changes.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
@@ -42,6 +43,9 @@ func Apply(ctx context.Context, repo appedit.Repo, request ApplyRequest) (*apped
 	if edits.Refused() || edits.Changed() == nil {
 		return edits, nil
 	}
+	if err := edits.CheckUnmodified(repo); err != nil { // A render has the uncommitted changes too, and the edit would commit them.
+		return nil, err
+	}
 	return edits, request.warnIfOutdated(ctx, repo, edits, e)
 }
 
@@ -52,25 +56,57 @@ func (r ApplyRequest) evaluate(ctx context.Context, repo appedit.Repo) (e evalua
 	if err != nil {
 		return e, err
 	}
-	isRendered := bodiesOf(sources)
-	saved, err := parseObjects(group.Where(r.Manifests.documents, func(d savedDocument) bool { return !isRendered[bodyOf(d.text)] }))
+	applied, err := r.changedObjects(ctx, sources)
 	if err != nil {
 		return e, err
-	}
-	applied, err := matchSaved(sources, saved)
-	if err != nil {
-		return e, err
-	}
-	applied = slices.DeleteFunc(applied, appliedObject.differsOnlyInMasks)
-	if slices.ContainsFunc(applied, appliedObject.isNew) { // Its name may only be masked.
-		isPrinted := sources[0].printedToday(ctx)
-		applied = slices.DeleteFunc(applied, func(a appliedObject) bool { return isPrinted[bodyOf(a.saved.text)] })
 	}
 	e.wanted, err = wantedOf(ctx, applied)
 	if err == nil && len(e.wanted) == 0 {
 		e.wanted = asTheyAre(sources)
 	}
 	return e, err
+}
+
+// changedObjects returns the saved objects that may differ from the rendered ones. It returns an error if one has a differing copy.
+func (r ApplyRequest) changedObjects(ctx context.Context, sources []*renderedApp) ([]appliedObject, error) {
+	isRendered := bodiesOf(sources)
+	var unchanged, others []savedDocument
+	for _, d := range r.Manifests.documents {
+		if isRendered[bodyOf(d.text)] {
+			unchanged = append(unchanged, d)
+		} else {
+			others = append(others, d)
+		}
+	}
+	applied, err := matchSaved(sources, others)
+	if err != nil {
+		return nil, err
+	}
+	if slices.ContainsFunc(applied, appliedObject.isNew) { // Its name may only be masked.
+		isPrinted := sources[0].printedToday(ctx)
+		applied = slices.DeleteFunc(applied, func(a appliedObject) bool { return a.isNew() && isPrinted[bodyOf(a.saved.text)] })
+	}
+	var changed []appliedObject
+	for _, copies := range group.By(applied, func(a appliedObject) manifest.ID { return a.target.Object.ID }) {
+		isChanged := func(a appliedObject) bool { return !a.differsOnlyInMasks() }
+		if !slices.ContainsFunc(copies, isChanged) {
+			continue
+		}
+		last := copies[len(copies)-1]
+		if last.isRenderedTwice { // Argo CD takes the last copy.
+			changed = append(changed, group.Where(copies[len(copies)-1:], isChanged)...)
+			continue
+		}
+		further, err := matchSaved(sources, group.Where(unchanged, last.mayBeIn))
+		if err != nil {
+			return nil, err
+		}
+		if err := last.checkCopies(slices.Concat(copies, further)); err != nil {
+			return nil, err
+		}
+		changed = append(changed, last)
+	}
+	return changed, nil
 }
 
 // bodiesOf returns the bodyOf each document of some sources. A saved document with the same text needs no parsing. That holds for
@@ -103,6 +139,23 @@ func (r *renderedApp) printedToday(ctx context.Context) map[string]bool {
 type appliedObject struct {
 	saved  savedObject
 	target Target
+	// isRenderedTwice is true if the app has several copies of the object.
+	isRenderedTwice bool
+}
+
+// mayBeIn reports whether a document can have the same object, without parsing it.
+func (a appliedObject) mayBeIn(d savedDocument) bool {
+	return strings.Contains(d.text, a.target.Object.ID.Kind) && strings.Contains(d.text, a.target.Object.ID.Name)
+}
+
+// checkCopies returns an error if one of some saved objects is another version of this one.
+func (a appliedObject) checkCopies(others []appliedObject) error {
+	for _, other := range others {
+		if other.target.Object.ID == a.target.Object.ID && !values.Equal(other.saved.Tree, a.saved.Tree) {
+			return fmt.Errorf("%s: %s has another version of %s; keep only one", a.saved.place(), other.saved.place(), a.target.Name())
+		}
+	}
+	return nil
 }
 
 func (a appliedObject) isNew() bool { return a.target.Object.Tree == nil }
@@ -116,11 +169,15 @@ func (a appliedObject) differsOnlyInMasks() bool {
 	isChange := func(c treediff.Change) bool {
 		return !values.Equal(c.After, urlmask.Mask) || !treediff.IsScalar(c.Before)
 	}
-	return !slices.ContainsFunc(treediff.Changes(values.AsInFile(a.target.Object.Tree), a.saved.Tree), isChange)
+	return !slices.ContainsFunc(treediff.ChangesToMake(values.AsInFile(a.target.Object.Tree), a.saved.Tree), isChange)
 }
 
-// matchSaved finds the rendered object of each saved one. Of two copies of an object it keeps the last, as kubectl does.
-func matchSaved(sources []*renderedApp, saved []savedObject) (applied []appliedObject, _ error) {
+// matchSaved parses some documents, and finds the rendered object of each saved one.
+func matchSaved(sources []*renderedApp, documents []savedDocument) (applied []appliedObject, _ error) {
+	saved, err := parseObjects(documents)
+	if err != nil || len(saved) == 0 {
+		return nil, err
+	}
 	isSaved := map[string]bool{}
 	for _, o := range saved {
 		isSaved[o.ID.Kind] = true
@@ -136,23 +193,20 @@ func matchSaved(sources []*renderedApp, saved []savedObject) (applied []appliedO
 	}
 	for _, o := range saved {
 		found := group.Where(namesakes[keyOf(o.ID)], func(t Target) bool { return o.ID.Namespace == "" || o.ID.Namespace == t.namespace() })
-		if exact := group.Where(found, func(t Target) bool { return t.Object.ID == o.ID }); len(exact) > 0 {
+		exact := group.Where(found, func(t Target) bool { return t.Object.ID == o.ID })
+		if len(exact) > 0 {
 			found = exact[len(exact)-1:]
 		}
 		switch len(found) {
 		case 0:
 			applied = append(applied, appliedObject{saved: o, target: Target{app: sourceForNew(sources), Object: manifest.Object{ID: o.ID}}})
 		case 1:
-			applied = append(applied, appliedObject{saved: o, target: found[0]})
+			applied = append(applied, appliedObject{saved: o, target: found[0], isRenderedTwice: len(exact) > 1})
 		default:
 			return nil, fmt.Errorf("%s: the app has %s in several namespaces; give it metadata.namespace", o.place(), found[0].Name())
 		}
 	}
-	var last []appliedObject
-	for _, copies := range group.By(applied, func(a appliedObject) manifest.ID { return a.target.Object.ID }) {
-		last = append(last, copies[len(copies)-1])
-	}
-	return last, nil
+	return applied, nil
 }
 
 // sourceForNew returns the source of an Application that takes its new objects: the first with files of its own, or else the first.
@@ -174,7 +228,7 @@ func wantedOf(ctx context.Context, applied []appliedObject) (wanted []wantedObje
 	}
 	for _, a := range applied {
 		a.saved.text = a.target.app.withPresentHashes(ctx, a.saved.text)
-		w, err := a.wanted()
+		w, err := a.wanted(ctx)
 		if err != nil {
 			return nil, err
 		}
@@ -187,7 +241,7 @@ func wantedOf(ctx context.Context, applied []appliedObject) (wanted []wantedObje
 }
 
 // wanted returns the target as the user has saved it. A mask that the user has left stands for the field's real value.
-func (a appliedObject) wanted() (wantedObject, error) {
+func (a appliedObject) wanted(ctx context.Context) (wantedObject, error) {
 	t := a.target
 	if a.isNew() {
 		return withLinesOfFile(a.saved.savedDocument, t.wantedAsNew)
@@ -205,6 +259,9 @@ func (a appliedObject) wanted() (wantedObject, error) {
 		return w, err
 	}
 	w.want.After = t.withComputedChecksums(w.want.After)
+	if len(w.want.Fields()) > 0 {
+		w.want.After = t.withPresentTimes(ctx, w.want.After)
+	}
 	w.want.Shown = nil // The masks of a render lack the random fields.
 	if t.isSecret() && (w.replaced != nil || len(w.want.Fields()) > 0) {
 		w.refusal = ofSecret()

@@ -20,7 +20,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 )
 
-// This file keeps what a render computes out of the objects that a user has saved: hashes, checksums and random values.
+// This file keeps what a render computes out of the objects that a user has saved: hashes, checksums, times and random values.
 
 // hashedName matches a name that can end in the hash of a generator.
 var hashedName = regexp.MustCompile(`[a-z0-9][a-z0-9.-]*-` + kustomize.NameHash + `\b`)
@@ -54,6 +54,32 @@ func (t Target) withComputedChecksums(wanted map[string]any) map[string]any {
 		}
 		restored, err := valuesedit.ItemEdit{Operation: valuesedit.Set, Path: c.Path, Value: c.Before}.Apply(wanted)
 		if err == nil && !slices.ContainsFunc(charts, isTyped) {
+			wanted = restored
+		}
+	}
+	return wanted
+}
+
+var digits = regexp.MustCompile(`\d+`)
+
+// withPresentTimes returns a wanted object with today's value of each field that a chart takes from the clock. Such a field is random,
+// and two renders differ only in its numbers.
+func (t Target) withPresentTimes(ctx context.Context, wanted map[string]any) map[string]any {
+	if t.app.Chart == nil {
+		return wanted
+	}
+	shapeOf := func(value any) string { return digits.ReplaceAllString(fmt.Sprint(value), "0") }
+	noise, _ := random.Fields(ctx, t.app.output.Render, t.app.output.Output) // The preview reports a render that fails.
+	for _, d := range noise {
+		if d.Object != t.Object.ID {
+			continue
+		}
+		field := itempath.ByIdentity(t.Object.Tree, itempath.Of(d.Path))
+		today, saved := treediff.At(t.Object.Tree, field), treediff.At(wanted, field)
+		if !treediff.IsScalar(today) || shapeOf(today) != shapeOf(saved) {
+			continue
+		}
+		if restored, err := (valuesedit.ItemEdit{Operation: valuesedit.Set, Path: field, Value: today}).Apply(wanted); err == nil {
 			wanted = restored
 		}
 	}
