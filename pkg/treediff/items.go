@@ -167,7 +167,22 @@ func (m *listMerge) change(c ItemChange) {
 	default:
 		at := m.Path.with(Step{Index: i, IsIndex: true})
 		m.result[i] = m.apply(diff(c.Was, c.Value, at), m.now[i], len(at))
+		if m.needsSameItems && !equal(m.result[i], m.now[i]) && differsElsewhere(c.Was, c.Value, m.now[i]) {
+			m.conflict(m.Path, Removed)
+		}
 	}
+}
+
+// differsElsewhere reports whether now differs from was in a field that the change from was to value leaves alone.
+func differsElsewhere(was, value, now any) bool {
+	if equal(was, value) {
+		return !equal(was, now)
+	}
+	old, edited, areMaps := both[map[string]any](was, value)
+	current, isMap := now.(map[string]any)
+	return areMaps && isMap && slices.ContainsFunc(keys(old, current), func(key string) bool {
+		return differsElsewhere(FieldOf(old, key), FieldOf(edited, key), FieldOf(current, key))
+	})
 }
 
 // find returns the index of the item that a change is meant for, or None. If the item's label is gone, that is the

@@ -92,6 +92,14 @@ func Apply(edits []Edit, value any) (result any, conflicts []Conflict) {
 	return result, a.conflicts
 }
 
+// ApplyToSameItems is like Apply, but changes an item without an identity only if the rest of that item is as it was. Otherwise it may
+// be another item, such as a new route of an Ingress in the place of an old one.
+func ApplyToSameItems(edits []Edit, value any) (result any, conflicts []Conflict) {
+	a := &applier{needsSameItems: true}
+	result = a.apply(edits, value, 0)
+	return result, a.conflicts
+}
+
 // Values makes on ours the changes that lead from base to theirs, and reports whether they fit. Unlike for Apply, new
 // items of ours are no conflict by themselves.
 func Values(base, ours, theirs any) (merged any, ok bool) {
@@ -99,7 +107,10 @@ func Values(base, ours, theirs any) (merged any, ok bool) {
 	return merged, !slices.ContainsFunc(conflicts, func(c Conflict) bool { return c.Cause != Narrowed && c.Cause != CommandLine })
 }
 
-type applier struct{ conflicts []Conflict }
+type applier struct {
+	conflicts      []Conflict
+	needsSameItems bool
+}
 
 func (a *applier) conflict(at Path, cause Cause) {
 	a.conflicts = append(a.conflicts, Conflict{Path: at, Cause: cause})

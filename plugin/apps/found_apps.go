@@ -1,6 +1,7 @@
 package apps
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
@@ -83,9 +84,12 @@ func (o *repoOptions) openPast(ctx context.Context, names ...string) (pastApps, 
 }
 
 // revertOf returns the git revert that takes a commit back, or "" if there is none, and a sentence about it. A revert that does harm
-// is given only if the user has agreed to that.
-func (o *repoOptions) revertOf(ctx context.Context, undo *releases.Undo) (command finding.Advice, note string, _ error) {
+// is given only if the user has agreed to that. harm is what the attempt at an edit has found, or "".
+func (o *repoOptions) revertOf(ctx context.Context, undo *releases.Undo, harm string) (command finding.Advice, note string, _ error) {
 	revert, err := undo.Revert(ctx)
+	if revert.Arguments != nil {
+		revert.Harm = cmp.Or(revert.Harm, harm)
+	}
 	if revert.Harm != "" && !o.Yes {
 		return "", "A revert of the commit would do harm: " + revert.Harm + ". To see it anyway, pass --yes to undo.", err
 	}

@@ -64,7 +64,7 @@ func (o *historyOptions) findWayBackFromRemoval(ctx context.Context, past pastAp
 	if err != nil || undo == nil || undo.Commit.ID != recent.Entries[0].ID {
 		return err
 	}
-	recent.Undo, recent.UndoNote, err = o.revertOf(ctx, undo)
+	recent.Undo, recent.UndoNote, err = o.revertOf(ctx, undo, "")
 	return err
 }
 

@@ -60,7 +60,7 @@ func (o *historyOptions) findWayBack(ctx context.Context, h *releases.History) (
 	undone, isTried := o.tryUndo(ctx, h.Last)
 	if !isTried || undone.NeedsRevert() {
 		h.GoBack = ""
-		h.Undo, h.UndoNote, err = o.revertOf(ctx, h.Last)
+		h.Undo, h.UndoNote, err = o.revertOf(ctx, h.Last, undone.Harm)
 		return err
 	}
 	h.Undo = history.UndoCommand(h.Last.Commit.ID, h.Last.Names())
@@ -73,6 +73,7 @@ func (o *historyOptions) findWayBack(ctx context.Context, h *releases.History) (
 		h.UndoNote = "That only shows the undo, which needs a consent: " + d.Causes[0].Message + "."
 	default:
 		h.Undo = h.Undo.With("--write")
+		h.UndoNote = undone.Caution
 	}
 	return nil
 }

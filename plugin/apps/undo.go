@@ -120,6 +120,9 @@ func (o *undoOptions) describe(undo *history.Undo, apps []string) {
 	undoMark := history.UndoMark(undo.Commit.ID) // such as "Undo 1a2b3c4d5e"
 	o.identity = undoMark                        // lets a later run recognize that it repeats this undo
 	o.Retry = commandFor(undo.Commit.ID)
+	if o.commit == "" {
+		o.pinningFlags = []string{"--commit", fmt.Sprintf("%.10s", undo.Commit.ID)}
+	}
 	if undo.DoneBy != "" {
 		// An earlier run has committed this undo. This run only finishes it, for example by pushing.
 		o.isFinishing = true

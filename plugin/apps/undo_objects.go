@@ -11,6 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
@@ -77,8 +79,13 @@ func (o *undoOptions) undoObjects(ctx context.Context, undo *releases.Undo, ofOv
 		return err
 	}
 	warnOfOverwriting(undone.Edits, ofOverrides)
+	if len(undo.LeftOut) > 0 {
+		o.caution = phrase.Join(" ", o.caution, "Nothing is taken back in "+phrase.List(undo.LeftOut, report.Few)+".")
+	}
+	o.caution = phrase.Join(" ", o.caution, undone.Caution)
 	if undone.IsDone {
-		o.finished = cli.Outcome{Text: fmt.Sprintf("Nothing to do: the fields that %.10s has changed have their earlier values.", undo.Commit.ID)}
+		const format = "Nothing to do: the fields that %.10s has changed in %s have their earlier values."
+		o.finished = cli.Outcome{Text: fmt.Sprintf(format, undo.Commit.ID, phrase.List(undo.Names(), report.Few))}
 	}
 	if undone.HasConflict || undone.NeedsRevert() {
 		return o.refuse(ctx, undo, undone)
@@ -97,7 +104,7 @@ func (o *undoOptions) refuse(ctx context.Context, undo *releases.Undo, undone ob
 	case undone.HasConflict:
 		r.Next = []finding.Advice{"find the later change: " + finding.Command("kubectl apl history", undo.Names()[0])}
 	default:
-		command, note, err := o.revertOf(ctx, undo)
+		command, note, err := o.revertOf(ctx, undo, undone.Harm)
 		if err != nil {
 			return err
 		}

@@ -41,6 +41,8 @@ type valuesOptions struct {
 	allowImmutable bool
 	// preface is a line for the top of the report of an edit.
 	preface string
+	// pinningFlags make a repeated command mean what this run has chosen, such as the commit of an undo.
+	pinningFlags []string
 	// caution stands before the verdict of an edit.
 	caution string
 	// mark and identity are the Mark and the Command of the edit.

@@ -8,6 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/apitypes"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -118,7 +119,7 @@ func stepsToEditOwner(places []argoapps.Place) []finding.Advice {
 
 // runWithFile returns the advice to run the same command with --file. It spells out the command, unless that would show a secret.
 func (o *valuesOptions) runWithFile(file string, edits *appedit.Edits) finding.Advice {
-	flag := "--file " + finding.ShellQuote(file)
+	flag := phrase.Join(" ", strings.Join(o.pinningFlags, " "), "--file "+finding.ShellQuote(file))
 	command, canShow := o.TypedCommand()
 	hasSecret := func(argument string) bool {
 		return edits.HasSecretIn(argument) || move.HasSecret(secret.New(), argument)
@@ -126,5 +127,5 @@ func (o *valuesOptions) runWithFile(file string, edits *appedit.Edits) finding.A
 	if !canShow || slices.ContainsFunc(o.Env.Args, hasSecret) {
 		return finding.Prose("run the same command with " + flag)
 	}
-	return "run: " + command.With("--file", file)
+	return "run: " + command.With(o.pinningFlags...).With("--file", file)
 }

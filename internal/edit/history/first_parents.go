@@ -1,8 +1,10 @@
 package history
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -90,6 +92,21 @@ func (r *Repo) StepOf(ctx context.Context, start string) (Step, error) {
 // Contains reports whether a commit is a revision, or an ancestor of it.
 func (r *Repo) Contains(ctx context.Context, revision, commit string) bool {
 	return r.git.Run(ctx, "merge-base", "--is-ancestor", commit, revision) == nil
+}
+
+// mergedBranch captures the name of the branch in the message of a merge that git pull or git merge has made. GitLab quotes both
+// branches of a merge request, and does not match.
+var mergedBranch = regexp.MustCompile(`\AMerge (?:branch '([^']+)' (?:of|into) [^']|remote-tracking branch '[^/']+/([^']+)')`)
+
+// MergesOwnBranch reports whether a commit has merged the branch that is checked out, as git pull does. The branch was then at the
+// second parent, so the commits along the first one have arrived last.
+func (r *Repo) MergesOwnBranch(ctx context.Context, s Step) bool {
+	match := mergedBranch.FindStringSubmatch(s.Message)
+	if !s.IsMerge || match == nil {
+		return false
+	}
+	branch, err := r.git.Line(ctx, "symbolic-ref", "--quiet", "--short", "HEAD")
+	return err == nil && branch == cmp.Or(match[1], match[2])
 }
 
 // IsUnpushed reports whether the upstream branch lacks a commit. If there is no such branch, it asks all remote branches.

@@ -55,6 +55,9 @@ const maxKeysRead = 6
 
 // describePlace names the line of a template that has a field, with the keys that the template reads there.
 func (r *renderedApp) describePlace(place templatereads.Place) string {
+	if r.Argo != nil {
+		place.File = cmp.Or(r.Argo.TemplateFile(place.File), place.File)
+	}
 	if len(place.Keys) == 0 {
 		return "see the template " + place.String()
 	}

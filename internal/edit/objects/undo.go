@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
@@ -34,6 +35,10 @@ type Undone struct {
 	HasConflict bool   `json:"-"`
 	// IsDone is true if the objects have their earlier values already.
 	IsDone bool `json:"-"`
+	// Harm says that the earlier objects have a secret in plaintext, which git revert would commit again. It can be "".
+	Harm string `json:"-"`
+	// Caution is a sentence about an earlier image whose tag can move, or "".
+	Caution string `json:"-"`
 	// Next holds the steps after a refusal. The caller sets it.
 	Next []finding.Advice `json:"next,omitempty"`
 }
@@ -80,6 +85,10 @@ func Undo(ctx context.Context, repo appedit.Repo, request UndoRequest) (Undone, 
 	}
 	change := changeRequest{EditRequest: request.EditRequest, missed: e.missed, others: request.Others}
 	var undone Undone
+	for _, w := range e.wanted {
+		undone.Harm = cmp.Or(undone.Harm, w.addedSecret())
+		undone.Caution = cmp.Or(undone.Caution, w.cautionOfTags())
+	}
 	for _, a := range group.Where(apps, func(a undoing) bool { return len(a.Conflicts) > 0 }) {
 		later, err := request.LaterChange(ctx, a.name, a.Conflicts[0], a.today)
 		if err != nil {
@@ -216,6 +225,16 @@ func (t Target) restoredTo(w releases.Wanted) wantedObject {
 		after = w.WithoutChecksums
 	}
 	return t.wantedExactly(after)
+}
+
+// cautionOfTags returns Undone.Caution for one object.
+func (w wantedObject) cautionOfTags() string {
+	for _, c := range group.Where(w.want.Fields(), replacesImage) {
+		if image, _ := workload.ParseImage(fmt.Sprint(c.After)); promotion.CanMove(image) {
+			return "The tag of " + w.app.hide(image.String()) + " can move, so it may no longer name the earlier build."
+		}
+	}
+	return ""
 }
 
 // editedBy returns the documents of all sources after the edits of a search.

@@ -33,6 +33,9 @@ func withoutAddedOverrides(ctx context.Context, searched []*appChange, apps []un
 		}
 		own := a.revertedTexts(ctx, undo, scope)
 		maps.Copy(reverted, own)
+		if len(own) > 0 {
+			other.files.Notes = nil // They are about the lines of the search.
+		}
 		other.files.Texts = linesearch.Texts{}
 		for file, text := range a.files.Texts { // They include the texts of the earlier apps.
 			if earlier, isReverted := reverted[file]; isReverted {

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 )
 
 // versionTag matches a tag such as 16, v1.2.3-rc.1 or 1.27-alpine. Its groups are the numbers, and the stage and the number of a
@@ -51,9 +53,13 @@ var (
 // the target has a digest today, and does not go back to a time without one. The pair must have a partner.
 func (p Pair) NeedsDigest() bool {
 	promoted := p.Promoted()
-	isLoose := looseTag.MatchString(promoted.Tag) && !commitTag.MatchString(promoted.Tag)
 	isPinned := p.Target.Image.Digest != "" && !p.Restores
-	return promoted.Digest == "" && (isLoose || isPinned)
+	return CanMove(promoted) || (promoted.Digest == "" && isPinned)
+}
+
+// CanMove reports whether an image names no one build: it has no digest, and its tag can move or is a placeholder.
+func CanMove(image workload.Image) bool {
+	return image.Digest == "" && looseTag.MatchString(image.Tag) && !commitTag.MatchString(image.Tag)
 }
 
 // IsBesideVersion reports whether a text is a part of a tag that does not say which release that is, as eu is of 2.0-eu.

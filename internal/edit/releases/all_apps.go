@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 )
 
 // allApps compares all apps of two commits.
@@ -135,7 +136,7 @@ func (a *allApps) versionOf(app preview.NamedApp, commit string) *version {
 	return &version{app: app, commit: commit, pair: app.Pair, rendered: app.After}
 }
 
-// changing returns the apps whose objects differ. It leaves out an owner that changes only the Applications of such apps.
+// changing returns the apps whose objects differ. It leaves out an owner that changes only what such apps render.
 func changing(ctx context.Context, touched []transition) []transition {
 	changes := make([]bool, len(touched))
 	_ = concurrent.Each(ctx, touched, func(i int, t transition) { changes[i] = t.changesApp(ctx) }) // The callers look at ctx.
@@ -150,7 +151,9 @@ func changing(ctx context.Context, touched []transition) []transition {
 			declared[p.After.Name] = true
 		}
 	}
-	isOwnObject := func(o objectChange) bool { return !strings.HasPrefix(o.id.Kind, argocd.Kind) || !declared[o.id.Name] }
+	isOwnObject := func(o objectChange) bool {
+		return !strings.HasPrefix(o.id.Kind, argocd.Kind) || !declared[o.id.Name] || slices.ContainsFunc(o.fields(), decidesSync)
+	}
 	return group.Where(changed, func(t transition) bool {
 		change, renders := t.change(ctx)
 		if len(declared) == 0 || !renders {
@@ -159,4 +162,13 @@ func changing(ctx context.Context, touched []transition) []transition {
 		objects := change.objects(change.after)
 		return len(objects) == 0 || slices.ContainsFunc(objects, isOwnObject)
 	})
+}
+
+// decidesSync reports whether a field of an Application or an ApplicationSet says how an app is synced, which its objects do not show.
+func decidesSync(field treediff.Change) bool {
+	path := field.Path
+	if len(path) > 2 && path[1].Key == "template" {
+		path = path[2:]
+	}
+	return len(path) > 1 && slices.Contains([]string{"syncPolicy", "ignoreDifferences", "project", "finalizers"}, path[1].Key)
 }

@@ -150,7 +150,7 @@ func (i *Inverse) merge(o objectChange, now map[string]any) {
 			checksums = append(checksums, edit)
 		}
 	}
-	merged, conflicts := treediff.Apply(edits, now)
+	merged, conflicts := treediff.ApplyToSameItems(edits, now)
 	conflicts = withoutNarrowed(conflicts)
 	for _, conflict := range conflicts {
 		i.Conflicts = append(i.Conflicts, Conflict{ID: o.id, Path: conflict.Path})

@@ -44,6 +44,8 @@ func TestInverseOn(t *testing.T) {
 		"an item among later ones":  {"l: [a]", "l: [a, b]", "l: [a, b, c]", `{"l":["a","c"]}`},
 		"a removed item":            {"l: [a, b, c]", "l: [a, c]", "l: [a, c, d]", `{"l":["a","b","c","d"]}`},
 		"an item that has changed":  {"l: []", "l: [{name: a, v: 1}]", "l: [{name: a, v: 2}]", "conflict spec.l"},
+		"an item without a name":    {"l: [{h: x, p: [{a: x, v: 1}]}]", "l: [{h: x, p: [{a: x, v: 2}]}]", "l: [{h: x, p: [{a: z}, {a: x, v: 2}]}]", `{"l":[{"h":"x","p":[{"a":"z"},{"a":"x","v":1}]}]}`},
+		"another one in its place":  {"l: [{a: x, v: 1}]", "l: [{a: x, v: 2}]", "l: [{a: z, v: 2}]", "conflict spec.l"},
 		"a line beside a later one": {`t: "a\nb\nc\n"`, `t: "A\nb\nc\n"`, `t: "A\nb\nC\n"`, `{"t":"a\nb\nC\n"}`},
 		"a later checksum":          {"a: 1, " + sum("1"), "a: 2, " + sum("2"), "a: 1, " + sum("3"), ""},
 		"an added object":           {"", "a: 1", "a: 2", "added"},

@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/rules"
@@ -93,20 +94,26 @@ func (u *Undo) Revert(ctx context.Context) (Revert, error) {
 			futile = cmp.Or(futile, "It may not sync: "+cause.Message+".")
 		}
 	}
-	revert.Note = phrase.Join(" ", u.describeOthers(ctx, touched), futile)
+	revert.Note = phrase.Join(" ", u.describeApps(ctx, touched), futile)
 	return revert, ctx.Err()
 }
 
-// describeOthers returns a sentence about those of the apps that a revert touches which are not among u.Apps, and change.
-func (u *Undo) describeOthers(ctx context.Context, touched []transition) string {
-	var others []string
+// describeApps returns a sentence about those of the apps that a revert touches which change. It leaves out the app of the undo, if
+// that has only one.
+func (u *Undo) describeApps(ctx context.Context, touched []transition) string {
+	var names []string
 	for _, t := range changing(ctx, touched) {
-		if !slices.Contains(u.Names(), t.name()) {
-			others = append(others, t.name())
+		// A value file counts as an app only while no Application reads it, so it can come and go without a change.
+		if !t.later.pair.IsOnDemand() || touches(t.step, t.later.paths()) {
+			names = append(names, t.name())
 		}
 	}
 	const few = 8
-	if len(others) > 0 {
+	others := group.Where(names, func(name string) bool { return !slices.Contains(u.Names(), name) })
+	switch {
+	case len(u.Apps) > 1 && len(names) > 0:
+		return "That changes " + phrase.List(names, few) + "."
+	case len(others) > 0:
 		return "That also changes " + phrase.List(others, few) + "."
 	}
 	return "That changes no other app that git shows."

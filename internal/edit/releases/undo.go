@@ -18,6 +18,8 @@ type Undo struct {
 	Apps   []AppChange
 	// BringsBack is the start of the ID of the commit that Commit has taken back, if Commit is an undo itself.
 	BringsBack string
+	// LeftOut holds the selected apps that are not among Apps.
+	LeftOut []string
 
 	request Request
 	step    history.Step
@@ -50,6 +52,19 @@ type Selection struct {
 // FindUndo returns the selected change, or nil if there is none. If the last change is an undo that is not finished, it returns the
 // change that this has taken back.
 func FindUndo(ctx context.Context, request Request, s Selection) (*Undo, error) {
+	undo, err := s.find(ctx, request)
+	if undo == nil || err != nil {
+		return nil, err
+	}
+	for _, app := range s.Apps {
+		if !slices.Contains(undo.Names(), app.Name()) {
+			undo.LeftOut = append(undo.LeftOut, app.Name())
+		}
+	}
+	return undo, nil
+}
+
+func (s Selection) find(ctx context.Context, request Request) (*Undo, error) {
 	if s.Commit != "" {
 		return s.named(ctx, request, s.Commit)
 	}
@@ -57,11 +72,18 @@ func FindUndo(ctx context.Context, request Request, s Selection) (*Undo, error) 
 	if err != nil || changed == nil {
 		return nil, err
 	}
+	if step.IsCut {
+		return nil, errShallow(step)
+	}
 	if s.isUnfinished(ctx, request, step) {
 		return s.unfinished(ctx, request, step.Undone(), changed)
 	}
 	undo := newUndo(ctx, request, step, changed)
 	return undo, undo.checkIsLast(ctx)
+}
+
+func errShallow(oldest history.Step) error {
+	return finding.Errorf("this shallow clone starts at commit %.10s; run %s", oldest.ID, finding.Command("git fetch --unshallow"))
 }
 
 func newUndo(ctx context.Context, request Request, step history.Step, changed []transition) *Undo {
@@ -124,7 +146,7 @@ func (s Selection) named(ctx context.Context, request Request, start string) (*U
 	case err != nil:
 		return nil, err
 	case step.IsCut:
-		return nil, finding.Errorf("this shallow clone starts at commit %.10s; run %s", step.ID, finding.Command("git fetch --unshallow"))
+		return nil, errShallow(step)
 	}
 	changed, err := s.changedBy(ctx, request, step)
 	if err != nil || len(changed) == 0 {

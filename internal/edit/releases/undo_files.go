@@ -3,7 +3,6 @@ package releases
 import (
 	"bytes"
 	"context"
-	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
@@ -13,25 +12,24 @@ import (
 
 // This file says what a commit has added to an app's files, which an undo had better remove than set to the earlier value.
 
-// AddsKey reports whether the commit has put a key into a layer of the app's values that lacked it.
+// AddsKey reports whether one more layer of the app's values has a key after the commit. A key that has only moved, or whose file
+// has another name, is not added.
 func (a AppChange) AddsKey(key values.Path) bool {
-	earlier := a.transition.earlier.layersWith(key)
-	return slices.ContainsFunc(a.transition.later.layersWith(key), func(layer string) bool { return !slices.Contains(earlier, layer) })
+	return a.transition.later.countLayersWith(key) > a.transition.earlier.countLayersWith(key)
 }
 
-// layersWith returns a name for each layer of the app's charts that has a key.
-func (v *version) layersWith(key values.Path) (names []string) {
+func (v *version) countLayersWith(key values.Path) (count int) {
 	for _, in := range v.pair.After.Inputs {
 		for _, chart := range in.Charts {
 			layers, _ := chart.Layers() // The app has been rendered from them.
 			for _, layer := range layers {
 				if _, hasKey := values.Lookup(layer.Values, key); hasKey {
-					names = append(names, chart.ReleaseName+" "+layer.Name+" "+layer.Field)
+					count++
 				}
 			}
 		}
 	}
-	return names
+	return count
 }
 
 // Reverted returns those of today's texts that the commit has changed, without that change. A file that the commit has added has no

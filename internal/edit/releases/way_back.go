@@ -29,6 +29,9 @@ func (t transition) whyNotLast(ctx context.Context, request Request, w *walker, 
 	if behind := request.Clone.Behind(ctx, t.later.paths()...); behind != nil {
 		return behind.Upstream + " has newer commits of the app's files", nil
 	}
+	if request.Clone.MergesOwnBranch(ctx, t.step) {
+		return "it only merges what the branch had already, so the commits below it have arrived last", nil
+	}
 	if _, err := t.earlier.objects(ctx); err != nil && !graph.IsSkipped(err) {
 		return "the app did not render before it", nil
 	}
