@@ -70,6 +70,11 @@ func (a *appChange) addFile(ctx context.Context, w wantedObject, shared *sharedF
 	if err != nil {
 		return manifest.Object{}, err
 	}
+	for file, text := range a.files.Texts { // The file of an earlier new object is taken.
+		if !lines.Exists(file) {
+			lines.Files[file] = text
+		}
+	}
 	added, err := lines.Add(ctx, path.Clean(a.Argo.Input.Path), w.want.After)
 	if err != nil {
 		return manifest.Object{}, errors.New(a.Detector.Mask(err.Error()))
@@ -129,7 +134,7 @@ func (a *appChange) editsThatAdd(w wantedObject) (edits []valuesedit.ItemEdit, _
 	if err != nil {
 		return nil, err
 	}
-	text, err := values.Marshal(w.want.After)
+	forms, err := formsOf(w.want.After)
 	if err != nil {
 		return nil, err
 	}
@@ -150,12 +155,30 @@ func (a *appChange) editsThatAdd(w wantedObject) (edits []valuesedit.ItemEdit, _
 		if _, isMap := values.At(effective, key).(map[string]any); isMap {
 			edit = valuesedit.ItemEdit{Operation: valuesedit.Set, Path: itempath.Of(key.Key(strings.ToLower(w.Object.ID.Kind + "-" + w.Object.ID.Name)))}
 		}
-		for _, value := range []any{w.want.After, string(text)} {
+		for _, value := range forms {
 			edit.Value = value
 			edits = append(edits, edit)
 		}
 	}
 	return edits, nil
+}
+
+// formsOf returns an object as a map and as a text. If it has {{, as an alert does, both follow once more for a chart that runs tpl on them.
+func formsOf(object map[string]any) ([]any, error) {
+	text, err := values.Marshal(object)
+	if err != nil {
+		return nil, err
+	}
+	forms := []any{object, string(text)}
+	escaped := strings.ReplaceAll(string(text), "{{", "{{`{{`}}")
+	if escaped == string(text) {
+		return forms, nil
+	}
+	parsed, err := values.Parse("", []byte(escaped))
+	if err != nil {
+		return nil, err
+	}
+	return append(forms, parsed.Values, escaped), nil
 }
 
 // onlyAdded returns the object that a render has more than an earlier one. It reports false unless that is the only difference, and

@@ -2,7 +2,10 @@ package objects
 
 import (
 	"crypto/sha256"
+	"encoding/json/jsontext"
+	"errors"
 	"fmt"
+	"io"
 	"regexp"
 	"slices"
 	"strings"
@@ -71,11 +74,31 @@ func splitDocuments(file string, content []byte) (documents []savedDocument) {
 	whole := strings.TrimPrefix(string(yamltext.LF(yamltext.AsUTF8(content))), yamltext.ByteOrderMark)
 	for _, text := range yamltext.Split(whole) {
 		if lineWithContent.MatchString(text) {
-			documents = append(documents, savedDocument{file: file, linesBefore: lines, text: text})
+			documents = append(documents, savedDocument{file: file, linesBefore: lines, text: text}.splitJSON()...)
 		}
 		lines += strings.Count(text, "\n") + 1
 	}
 	return documents
+}
+
+// splitJSON returns a document for each value of a stream of JSON, as jq prints it. Any other document is returned as it is.
+func (d savedDocument) splitJSON() (documents []savedDocument) {
+	if !strings.HasPrefix(strings.TrimSpace(d.text), "{") {
+		return []savedDocument{d}
+	}
+	decoder := jsontext.NewDecoder(strings.NewReader(d.text))
+	next := d
+	for start := 0; ; start = int(decoder.InputOffset()) {
+		switch _, err := decoder.ReadValue(); {
+		case errors.Is(err, io.EOF):
+			return documents
+		case err != nil: // It may be YAML, whose parser reports the error otherwise.
+			return []savedDocument{d}
+		}
+		next.text = d.text[start:decoder.InputOffset()]
+		documents = append(documents, next)
+		next.linesBefore += strings.Count(next.text, "\n")
+	}
 }
 
 // lineWithContent matches a line that is neither empty nor a comment.
