@@ -278,7 +278,7 @@ func (u *unattended) removeWithController() {
 	u.waitUntilSynced()
 	before := u.lastSyncs()
 	u.check(u.controller.Kill())
-	u.startController("--leader-elect=false")
+	u.startController("")
 	u.eventually(func() error { return contains("behind: "+u.metric("apps_behind")+".", "behind: 0.") })
 	u.inClone("reconcile --push --wait")
 	if after := u.lastSyncs(); !maps.Equal(before, after) {
@@ -321,7 +321,7 @@ func (u *unattended) installAgain() {
 			u.installWithOldFields(release)
 		}
 	})
-	u.startController("--leader-elect=false")
+	u.startController("")
 	u.operator.change(func() { u.operator.lastRound = time.Time{} })
 	u.waitForRound(time.Now())
 	u.waitUntilSynced()
