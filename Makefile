@@ -342,6 +342,11 @@ vet: ## Run go vet on what the linter does not see
 	$(GO) vet -tags apiserver ./internal/test/e2e
 	$(GO) vet -tags e2e ./internal/test/e2e
 
+# A release runs go vet on these systems.
+.PHONY: check-systems
+check-systems: ## Fail when our code or its tests do not compile for Windows or macOS
+	$(GO) run ./hack/typecheck windows darwin
+
 .PHONY: lint
 lint: $(GOLANGCI) ## Run golangci-lint, built on first use
 	$(GOLANGCI) run --allow-serial-runners ./...
@@ -378,7 +383,7 @@ check-generated: ## Fail when a generated file is not current
 	own add -A . && after=$$(own write-tree) && \
 	own diff --exit-code "$$before" "$$after" || { echo 'generated files are not current (make generate)'; exit 1; }
 
-CHECKS := check-fmt check-mod lint vet check-dead check-generated
+CHECKS := check-fmt check-mod check-systems lint vet check-dead check-generated
 
 # Cheap steps come first. check-readme runs the demos.
 CI_STEPS := $(CHECKS) check-readme test-argocd test-all test-install test-race
