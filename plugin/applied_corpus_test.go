@@ -21,6 +21,7 @@ import (
 // values differently, but means something else only for the seven whose live values were edited.
 func TestCorpusWithoutInputs(t *testing.T) {
 	part.LeaveToGate(t)
+	t.Parallel()
 	dir, repo := shared.Corpus(t), filepath.Join(t.TempDir(), "values")
 	if err := os.CopyFS(repo, os.DirFS(filepath.Join(dir, "values-repo"))); err != nil {
 		t.Fatal(err)
@@ -49,6 +50,7 @@ func TestCorpusWithoutInputs(t *testing.T) {
 // a clone that has their tags, the move is proven on their charts too.
 func TestCurrentReleases(t *testing.T) {
 	part.LeaveToGate(t)
+	t.Parallel()
 	apps := map[string]int{"v6.6.0": 71, "v7.0.0-rc.2": 66}
 	tags := shared.Releases()
 	for i, tag := range tags {

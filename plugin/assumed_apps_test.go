@@ -13,7 +13,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
-	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/previewtest"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
@@ -29,12 +28,11 @@ func repoOf(t *testing.T, files map[string]string) *remoteRepo {
 }
 
 // get -o wide, set and diff --base have the same assumed apps. Each layout is tried with the Applications that git shows, and with none.
+//
+//test:seeds
 func TestCommandsAssumeTheSameApps(t *testing.T) {
-	seeds := 4 * layoutKinds
-	if part.IsQuick() {
-		seeds = layoutKinds
-	}
-	for seed := range seeds {
+	t.Parallel()
+	for _, seed := range drawnSeeds(t, 4*layoutKinds, layoutKinds) {
 		l := newHiddenLayout(seed)
 		files := previewtest.Join(l.files, furtherFiles(l))
 		t.Run(strconv.Itoa(seed), func(t *testing.T) { checkAssumedApps(t, files, l.workload) })
@@ -109,6 +107,7 @@ func (r *remoteRepo) changeAll(t *testing.T, files map[string]string) {
 }
 
 func TestValueFilesInAFolderOfTheChart(t *testing.T) {
+	t.Parallel()
 	r := repoOf(t, previewtest.Join(previewtest.Chart("web", "size: 1\n", previewtest.ConfigMap("web", "{{ .Values.size }}")), previewtest.Files{
 		"web/values/eu.yaml": "size: 2\n", "web/values/us.yaml": "{}\n",
 	}))
@@ -118,6 +117,7 @@ func TestValueFilesInAFolderOfTheChart(t *testing.T) {
 }
 
 func TestValidateWithoutApplications(t *testing.T) {
+	t.Parallel()
 	type files = previewtest.Files
 	withHost := previewtest.Chart("web", "", previewtest.ConfigMap("web", "{{ required `a host` .Values.host }}"))
 	for name, tc := range map[string]struct {

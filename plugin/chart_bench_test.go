@@ -48,6 +48,7 @@ func upgradeMany(tb testing.TB, dir string, n int) (took time.Duration, megabyte
 
 func TestChartUpgradeOfManyApps(t *testing.T) {
 	part.LeaveToGate(t)
+	t.Parallel()
 	upgradeMany(t, appRepos(t, 200), 200)
 }
 

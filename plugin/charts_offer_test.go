@@ -18,6 +18,7 @@ import (
 )
 
 func TestEveryReaderOfChartsTakesFetchAndOffline(t *testing.T) {
+	t.Parallel()
 	commands := plugin.NewCmdRoot(cli.Streams{}, cli.Env{}).Commands()
 	for ; len(commands) > 0; commands = commands[1:] {
 		cmd := commands[0]
@@ -33,6 +34,7 @@ func TestEveryReaderOfChartsTakesFetchAndOffline(t *testing.T) {
 }
 
 func TestOfferToFetch(t *testing.T) {
+	t.Parallel()
 	server := gitserver.Start(t, gitserver.Options{})
 	server.Git(t, "tag", "v1.0.0", server.Commit(t, "Chart", map[string]string{
 		"web/Chart.yaml":            "{apiVersion: v2, name: web, version: 1.0.0}\n",

@@ -14,6 +14,7 @@ import (
 
 // A kubeconfig with auth-provider: oidc signs in as kubectl does. The token is valid, so the issuer is not contacted.
 func TestOIDC(t *testing.T) {
+	t.Parallel()
 	claims := fmt.Appendf(nil, `{"exp":%d}`, time.Now().Add(time.Hour).Unix())
 	token := "e30." + base64.RawURLEncoding.EncodeToString(claims) + ".e30"
 	var signedIn atomic.Bool

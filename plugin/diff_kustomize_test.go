@@ -66,6 +66,7 @@ func countConnections(t *testing.T) (string, *atomic.Int32) {
 // Each app of the change tries one way out that passes through the real files or through fetching. The tests of package
 // render have the ways that end in Kustomize's library.
 func TestDiffKustomizationStaysInTheRepo(t *testing.T) {
+	t.Parallel()
 	host, connections := countConnections(t)
 	r := &platformRepo{dir: t.TempDir()}
 	outside := t.TempDir()

@@ -16,7 +16,7 @@ import (
 // TestInterruptedPush holds that whoever interrupts a push is told that the commit stands, and that the remote may
 // have it: a server can take a push after its client has gone.
 //
-//test:race-all
+//test:race
 func TestInterruptedPush(t *testing.T) {
 	platform, dir := filepath.Join("..", "testdata", "platform"), t.TempDir()
 	repo, remote, begun := filepath.Join(dir, "values"), filepath.Join(dir, "remote.git"), filepath.Join(dir, "begun")

@@ -98,7 +98,7 @@ func (e *scriptEdit) runJob(want int) {
 }
 
 func (e *scriptEdit) run(args []string) outcome {
-	got, err := e.process.run(e.process.cmd.Env, sharedCommand{Dir: e.ts.MkAbs("."), Args: args, StartsWorkers: true})
+	got, err := e.process.run(e.process.cmd.Env, sharedCommand{Dir: e.ts.MkAbs("."), Args: args})
 	e.ts.Check(err)
 	return got
 }

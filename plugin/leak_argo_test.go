@@ -79,8 +79,7 @@ func searchPlainRepo(t *testing.T, archive *txtar.Archive, planted map[string]st
 	if strings.Contains(all, "hooks: [") {
 		commands = append(commands, "values shop --append hooks=b")
 	}
-	apl := newCommandRunner(t)
 	for _, command := range commands {
-		searchOutputs(t, apl, repo.Dir, command, secrets)
+		searchOutputs(t, repo.Dir, command, secrets)
 	}
 }

@@ -153,12 +153,11 @@ func TestNoCommandShowsASecret(t *testing.T) {
 			commit()
 			plant(secrets[1])
 			commit()
-			apl := newCommandRunner(t)
 			for _, command := range commandsFor(p, secrets[2]) {
-				searchOutputs(t, apl, repo.Dir, command, secrets)
+				searchOutputs(t, repo.Dir, command, secrets)
 			}
 			if p.file == shopManaged {
-				searchReconcile(t, apl, repo, strings.ReplaceAll(p.text, "SECRET", secrets[2]), secrets)
+				searchReconcile(t, repo, strings.ReplaceAll(p.text, "SECRET", secrets[2]), secrets)
 			}
 		})
 	}
@@ -181,7 +180,7 @@ func managedFile(t *testing.T, text string) string {
 
 // searchReconcile lets the platform write other managed values. The controller's Events and state have the findings of
 // the same plan.
-func searchReconcile(t *testing.T, apl commandRunner, repo gittest.Repo, managed string, secrets []string) {
+func searchReconcile(t *testing.T, repo gittest.Repo, managed string, secrets []string) {
 	t.Helper()
 	moved, _ := os.ReadFile(filepath.Join(repo.Dir, shopApp))
 	const source = "%s  source: {repoURL: 'https://git.example.test/core.git', path: charts/shop, targetRevision: v1.0.0, helm: {releaseName: shop, values: %q}}\n"
@@ -192,7 +191,7 @@ func searchReconcile(t *testing.T, apl commandRunner, repo gittest.Repo, managed
 	repo.Git(t, "config", "user.name", "Tester")
 	repo.Git(t, "config", "user.email", "tester@example.test")
 	for _, command := range []string{"status", "reconcile --dry-run --offline", "reconcile --dry-run --offline CHARTS", "reconcile --offline --accept-risks=shop"} {
-		searchOutputs(t, apl, repo.Dir, command+" -f "+live, secrets)
+		searchOutputs(t, repo.Dir, command+" -f "+live, secrets)
 	}
 	message := repo.Git(t, "log", "-1", "--format=%B")
 	showsSecret := slices.ContainsFunc(secrets, func(secret string) bool { return holds(message, secret) })
@@ -240,7 +239,7 @@ func commandsFor(p planting, typed string) []string {
 }
 
 // searchOutputs runs a command in each format that it takes.
-func searchOutputs(t *testing.T, apl commandRunner, dir, command string, secrets []string) {
+func searchOutputs(t *testing.T, dir, command string, secrets []string) {
 	t.Helper()
 	args := strings.Fields(strings.ReplaceAll(command, "CHARTS", "--charts "+filepath.Join(dir, "core")))
 	formats := []string{""}
@@ -252,7 +251,7 @@ func searchOutputs(t *testing.T, apl commandRunner, dir, command string, secrets
 		if format != "" {
 			flags = append(flags, "-o", format)
 		}
-		code, out, errOut := apl(slices.Concat(args, flags)...)
+		code, out, errOut := runMain(t, slices.Concat(args, flags)...)
 		if code == plugin.ExitFailed && format == "wide" && out == "" {
 			t.Errorf("%s fails: %s", command, errOut)
 		}
@@ -298,11 +297,11 @@ func searchOverlay(t *testing.T, secrets []string) {
 	files["prod/kustomization.yaml"] += "secretGenerator: [{name: db, literals: [LOGIN=" + secrets[1] + "]}]\npatches: [{path: a.json, target: {kind: Deployment}}]\n"
 	files["prod/a.json"] = `[{"op": "add", "path": "/spec/template/spec/containers/0/env/2/value", "value": "fast"}, {"op": "add", "path": "/spec/replicas", "value": 3}, ` +
 		`{"op": "add", "path": "/spec/template/spec/containers/0/env/0/value", "value": "x` + secrets[0] + `"}]`
-	r, apl := newRemoteRepo(t, files), newCommandRunner(t)
+	r := newRemoteRepo(t, files)
 	for _, command := range []string{
 		"why deployment/web env", "why deployment/web env[name=LOGIN].value", "set env deployment/web LOGIN=other", "set env deployment/web LOGIN-",
 		"set env deployment/web DB_PASSWORD-", "set env deployment/web API_TOKEN=" + secrets[2], "set replicas deployment/web 5", "validate",
 	} {
-		searchOutputs(t, apl, r.dir, command, secrets)
+		searchOutputs(t, r.dir, command, secrets)
 	}
 }

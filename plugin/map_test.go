@@ -37,6 +37,7 @@ func partlyKnown() map[string]string {
 }
 
 func TestSetInAppsThatAreNotKnown(t *testing.T) {
+	t.Parallel()
 	type files = map[string]string
 	const image, memory = "set image deployment/web main=shop:v3", "set resources deployment/web --limits=memory=3Gi"
 	job, ofBase := strings.ReplaceAll(plainWeb, "web", "job"), teamApplication("test", folderSource("base"))
@@ -117,6 +118,7 @@ func TestSetInAppsThatAreNotKnown(t *testing.T) {
 
 // The map cannot know that a generator passes a value of one app's file on to another app. The preview shows it.
 func TestEditThatChangesAnotherAppIsRefused(t *testing.T) {
+	t.Parallel()
 	files := previewtest.Join(previewtest.Chart("web", "size: 1\n", previewtest.ConfigMap("web", "{{ .Values.size }}")), previewtest.Files{
 		"test.yaml":      "size: 2\n",
 		"apps/test.yaml": teamApplication("test", folderSource("web, helm: {valueFiles: [/test.yaml]}")),
@@ -133,6 +135,7 @@ func TestEditThatChangesAnotherAppIsRefused(t *testing.T) {
 
 // validate --changed-since checks the apps that diff --base compares, whether their Applications are known or not.
 func TestValidateAndDiffSeeTheSameApps(t *testing.T) {
+	t.Parallel()
 	type files = map[string]string
 	for name, tc := range map[string]struct {
 		change files
@@ -189,6 +192,7 @@ func TestValidateAndDiffSeeTheSameApps(t *testing.T) {
 
 // A gate on what was not compared passes an assumed app that may be an example, and no app that only the assumption shows.
 func TestGateOnAssumedApps(t *testing.T) {
+	t.Parallel()
 	type files = map[string]string
 	newBase := files{"base/web.yaml": strings.Replace(plainWeb, "v2", "v3", 1)}
 	for name, tc := range map[string]struct {

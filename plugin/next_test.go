@@ -45,7 +45,7 @@ func runNextCommands(ts *testscript.TestScript) {
 			continue
 		}
 		last.tried[line] = true
-		got, err := process.run(process.cmd.Env, sharedCommand{Dir: ts.MkAbs("."), Args: args, StartsWorkers: true})
+		got, err := process.run(process.cmd.Env, sharedCommand{Dir: ts.MkAbs("."), Args: args})
 		ts.Check(err)
 		hasFailed := got.code == plugin.ExitFailed && !lacksInput.MatchString(got.errOut)
 		if hasFailed || strings.HasPrefix(got.out, "Refused") {

@@ -25,7 +25,6 @@ type team struct {
 	main   gittest.Repo
 	people [2]gittest.Repo
 	charts string
-	apl    commandRunner
 	// log holds what has been done, for the message of a failure.
 	log []string
 }
@@ -40,7 +39,7 @@ func newTeam(t *testing.T) *team {
 	})
 	core.Git(t, "remote", "add", "origin", "https://git.example.test/core.git")
 	core.Git(t, "tag", "v1")
-	m := &team{t: t, main: newNamedRepo(t), charts: core.Dir, apl: newCommandRunner(t)}
+	m := &team{t: t, main: newNamedRepo(t), charts: core.Dir}
 	m.main.Commit(t, map[string]string{"env/.keep": ""})
 	m.mustRun(m.main, "migrate", "-f", m.live(firstPlatform()), "--backup", "none",
 		"--values-repo-url", "https://git.example.test/values.git", "--values-revision", "main")
@@ -79,7 +78,7 @@ func (m *team) run(repo gittest.Repo, args ...string) (code int, out string) {
 		text, _ := cmd.Output() // The exit code tells.
 		code, out = cmd.ProcessState.ExitCode(), string(text)
 	} else {
-		code, out, errOut = m.apl(all...)
+		code, out, errOut = runMain(m.t, all...)
 	}
 	if args[0] != "get" {
 		m.log = append(m.log, fmt.Sprintf("%s: exit %d %.200s", strings.Join(args, " "), code, strings.TrimSpace(errOut)))

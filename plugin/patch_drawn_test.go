@@ -109,10 +109,14 @@ func storedSpec(t *testing.T, object map[string]any) string {
 
 // After patch, the app renders what kubectl patch --local gives, or nothing is written.
 // HIDDEN_SEEDS is the number of patches, and JUDGE_PLUGIN another build of the plugin.
+//
+//test:seeds
 func TestDrawnPatches(t *testing.T) {
+	t.Parallel()
 	const forms = 4
-	seeds, written := drawnSeeds(48, forms), 0
-	for seed := range seeds {
+	seeds := drawnSeeds(t, 48, 2*forms)
+	written := 0
+	for _, seed := range seeds {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			random := rand.New(rand.NewPCG(143, uint64(seed)))
 			objects := patchedObjects()
@@ -135,8 +139,8 @@ func TestDrawnPatches(t *testing.T) {
 			fixture.Same(t, "the spec after "+patch+"\n"+out, got, want)
 		})
 	}
-	t.Logf("%d of %d patches were written", written, seeds)
-	if seeds > forms && 2*written < seeds {
+	t.Logf("%d of %d patches were written", written, len(seeds))
+	if !testing.Short() && 2*written < len(seeds) {
 		t.Error("too few patches were written to show anything")
 	}
 }

@@ -15,6 +15,7 @@ import (
 
 // runInProcess is like plugin.Main, but keeps the command from tuning the garbage collector. A command's memory limit is
 // meant for one run. With the heap of many tests, it would make the collector run all the time.
+// It is for a test that needs the command's context or streams. Other tests call runMain.
 func runInProcess(ctx context.Context, args []string, streams cli.Streams, env cli.Env) int {
 	const limitForAllTests = 2 << 30
 	debug.SetMemoryLimit(limitForAllTests)

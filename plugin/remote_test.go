@@ -1,7 +1,6 @@
 package plugin_test
 
 import (
-	"bytes"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -11,9 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/chartserver"
-	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 // remoteRepo is a repository with remote charts, and a chart cache that starts empty.
@@ -40,14 +37,11 @@ func newRemoteRepo(t *testing.T, files map[string]string, apps ...remoteApp) *re
 // expect runs a command, and holds it to an exit code and to a pattern for its output.
 func (r *remoteRepo) expect(t *testing.T, command string, code int, pattern string) {
 	t.Helper()
-	env := quietEnv(t)
-	lookup := func(name string) (string, bool) { value, isSet := env[name]; return value, isSet }
 	args := append(strings.Fields(command), "--repo", r.dir, "--charts-cache", r.cache)
-	ctx := fetch.WithRun(t.Context(), &fetch.Run{SilenceLimit: r.silenceLimit})
-	var out bytes.Buffer
-	got := runInProcess(ctx, args, cli.Streams{In: strings.NewReader(""), Out: &out, ErrOut: &out}, cli.Env{Now: time.Now, Lookup: lookup})
-	if got != code || !regexp.MustCompile(pattern).MatchString(strings.Join(strings.Fields(out.String()), " ")) {
-		t.Errorf("%s: exit code %d, want %d and %q:\n%s", command, got, code, pattern, &out)
+	got, out, errOut := runInPool(t, sharedCommand{Args: args, Variables: quietEnv(t), SilenceLimit: r.silenceLimit})
+	out += errOut
+	if got != code || !regexp.MustCompile(pattern).MatchString(strings.Join(strings.Fields(out), " ")) {
+		t.Errorf("%s: exit code %d, want %d and %q:\n%s", command, got, code, pattern, out)
 	}
 }
 
@@ -101,6 +95,7 @@ func expectRequests(t *testing.T, server *chartserver.Server, want ...string) {
 }
 
 func TestCachedVersionNeedsNoRequest(t *testing.T) {
+	t.Parallel()
 	server := webServer(t)
 	r := newRemoteRepo(t, nil, webApps("shop", server)...)
 	r.expect(t, "validate --fetch --fail-on warning", 0, "7 apps")
@@ -115,6 +110,7 @@ func TestCachedVersionNeedsNoRequest(t *testing.T) {
 }
 
 func TestMissingVersionFails(t *testing.T) {
+	t.Parallel()
 	for _, a := range webApps("shop", webServer(t)) {
 		r := newRemoteRepo(t, nil, a)
 		a.version = "1.0.9"
@@ -125,6 +121,7 @@ func TestMissingVersionFails(t *testing.T) {
 }
 
 func TestRangeMovesWithFetch(t *testing.T) {
+	t.Parallel()
 	for _, form := range []chartForm{asWrapper, asPinned, asHelmCharts} {
 		server := webServer(t)
 		r := newRemoteRepo(t, nil, webApp("shop", form, server.URL, "1.0"))
@@ -139,6 +136,7 @@ func TestRangeMovesWithFetch(t *testing.T) {
 }
 
 func TestBranchMovesWithFetch(t *testing.T) {
+	t.Parallel()
 	other := &platformRepo{dir: t.TempDir()}
 	source := fmt.Sprintf("{repoURL: %q, targetRevision: main, path: shop}", "file://"+filepath.ToSlash(other.dir))
 	r := newRemoteRepo(t, map[string]string{"apps/shop.yaml": teamApplication("shop", source)})
@@ -150,6 +148,7 @@ func TestBranchMovesWithFetch(t *testing.T) {
 }
 
 func TestQuestionAboutOneAppFetchesForIt(t *testing.T) {
+	t.Parallel()
 	unrelated := webServer(t)
 	apps := webApps("shop", webServer(t))
 	r := newRemoteRepo(t, nil, slices.Concat(apps, webApps("blog", unrelated))...)
@@ -164,6 +163,7 @@ func TestQuestionAboutOneAppFetchesForIt(t *testing.T) {
 }
 
 func TestEditFetchesForEachReaderOfItsFile(t *testing.T) {
+	t.Parallel()
 	blog := webApp("blog", asPinned, webServer(t).URL, "1.0.0").files()["apps/blog.yaml"]
 	shared := map[string]string{"apps/blog.yaml": strings.Replace(blog, "blog/values", "shop/values", 1)}
 	r := newRemoteRepo(t, shared, webApp("shop", asPinned, webServer(t).URL, "1.0.0"))
@@ -171,6 +171,7 @@ func TestEditFetchesForEachReaderOfItsFile(t *testing.T) {
 }
 
 func TestWrapperCanMakeApplications(t *testing.T) {
+	t.Parallel()
 	server := webServer(t)
 	shop := webApp("shop", asPinned, server.URL, "1.0.0").files()
 	application := shop["apps/shop.yaml"]
@@ -189,6 +190,7 @@ func TestWrapperCanMakeApplications(t *testing.T) {
 }
 
 func TestSilentServerStopsOnlyItsApps(t *testing.T) {
+	t.Parallel()
 	silent := webServer(t)
 	silent.Silence()
 	r := newRemoteRepo(t, nil, slices.Concat(webApps("shop", webServer(t)), webApps("blog", silent))...)

@@ -16,6 +16,7 @@ import (
 // the custom one.
 func TestEditorSchemasAcceptRealFiles(t *testing.T) {
 	part.LeaveToGate(t)
+	t.Parallel()
 	for name, migrated := range map[string]func(*testing.T) *platformRepo{
 		"Testdata": migratedPlatform,
 		"Corpus":   func(t *testing.T) *platformRepo { return migratedCorpus(t) },

@@ -14,6 +14,7 @@ import (
 
 // TestSchemaPublishNoSecret holds that managed values with a secret are not published, nor shown, though their file is intact.
 func TestSchemaPublishNoSecret(t *testing.T) {
+	t.Parallel()
 	const secret = "warm-kettle-19"
 	dir := t.TempDir()
 	put := func(name, text string) string {

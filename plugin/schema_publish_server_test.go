@@ -22,6 +22,7 @@ import (
 
 // TestSchemaPublish publishes the recorded platform's charts to a real API server, and reads them back as the webhook does.
 func TestSchemaPublish(t *testing.T) {
+	t.Parallel()
 	dir := shared.Corpus(t)
 	server := testcluster.Start(t)
 	client, err := cluster.New(server.Config)

@@ -1,13 +1,9 @@
 package plugin_test
 
 import (
-	"bytes"
-	"context"
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -17,23 +13,20 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
-	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 // publish runs kubectl apl schema publish, and returns both streams.
 func publish(t *testing.T, args ...string) (code int, output string) {
 	t.Helper()
-	var out, errOut bytes.Buffer
-	code = runInProcess(context.Background(), append([]string{"schema", "publish"}, args...),
-		cli.Streams{In: strings.NewReader(""), Out: &out, ErrOut: &errOut},
-		cli.Env{Lookup: os.LookupEnv, Now: time.Now, Version: "v0.0.0-test"})
-	return code, out.String() + errOut.String()
+	code, out, errOut := runMain(t, append([]string{"schema", "publish"}, args...)...)
+	return code, out + errOut
 }
 
 // TestPublishedChartsJudgeAlike holds, for all charts of the recorded platform, that the chart which comes back from the catalog puts the
 // same values to the same schemas as the chart itself: without values, and for those of each app in the corpus.
 func TestPublishedChartsJudgeAlike(t *testing.T) {
 	part.LeaveToGate(t)
+	t.Parallel()
 	dir := shared.Corpus(t)
 	entries, err := os.ReadDir(filepath.Join(dir, "charts"))
 	if err != nil {

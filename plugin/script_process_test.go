@@ -49,7 +49,7 @@ func runInScript(ts *testscript.TestScript, program string, args []string) outco
 	if input != "" { // The shared process cannot get a second standard input.
 		return runWithInput(ts, input, program, args)
 	}
-	result, err := process.run(env, sharedCommand{Dir: ts.MkAbs("."), Args: args, StartsWorkers: true})
+	result, err := process.run(env, sharedCommand{Dir: ts.MkAbs("."), Args: args})
 	fmt.Fprint(ts.Stdout(), result.out)
 	fmt.Fprint(ts.Stderr(), result.errOut)
 	ts.Check(err)

@@ -81,22 +81,17 @@ func TestMain(m *testing.M) {
 		}
 		kubectl()
 	}
-	testscript.Main(m, map[string]func(){"kubectl": withPlugin, "kubectl-apl": apl, "kubectl_complete-apl": apl, sharedProgram: serveCommands})
+	testscript.Main(withPool{m}, map[string]func(){"kubectl": withPlugin, "kubectl-apl": apl, "kubectl_complete-apl": apl, sharedProgram: serveCommands})
 }
 
 // runPlugin runs a command on the streams and in the environment of this process, and returns its exit code.
 func runPlugin(args []string) int {
 	self, _ := os.Executable()
-	return runPluginWith(self, args)
-}
-
-// runPluginWith takes the program that runs Kustomize and Jsonnet. If that is "", they run in this process.
-func runPluginWith(worker string, args []string) int {
 	built := &debug.BuildInfo{ // go test writes none
 		Settings: []debug.BuildSetting{{Key: "vcs.revision", Value: "5eed"}, {Key: "vcs.time", Value: "2026-10-05T09:00:00Z"}, {Key: "vcs.modified", Value: "true"}},
 		Deps:     []*debug.Module{{Path: "helm.sh/helm/v3", Version: "v3.0.0"}, {Path: "k8s.io/client-go", Version: "v0.1.0"}},
 	}
-	env := cli.Env{Lookup: os.LookupEnv, Now: time.Now, Version: "v0.0.0-script", Build: built, Executable: worker}
+	env := cli.Env{Lookup: os.LookupEnv, Now: time.Now, Version: "v0.0.0-script", Build: built, Executable: self}
 	streams := cli.Streams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr}
 	run := func(streams cli.Streams) int { return plugin.Main(context.Background(), args, streams, env) }
 	isWorker := slices.Equal(args, []string{runner.WorkerArgument})
@@ -133,9 +128,6 @@ func runScripts(t *testing.T, scripts []string, prepare func(*testscript.Env) er
 // concurrentScript matches the scripts whose commands work on several apps at once.
 var concurrentScript = regexp.MustCompile(`^(diff_base.*|chart_upgrade|get|history|validate|verify_manifests)\.txtar$`)
 
-// workerScript matches the part of them that the gate runs with the race detector: one for each pool of workers.
-var workerScript = regexp.MustCompile(`^(diff_base(_assumed_tools|_parents|_secrets)?|chart_upgrade|get|history|validate|verify_manifests)\.txtar$`)
-
 // scriptFiles returns the scripts of testdata/script. With the race detector, it returns only the concurrent ones.
 // A quick run gets a part of them.
 func scriptFiles(t *testing.T) []string {
@@ -144,14 +136,9 @@ func scriptFiles(t *testing.T) []string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	matching := func(name *regexp.Regexp) []string {
-		return slices.DeleteFunc(files, func(file string) bool { return !name.MatchString(filepath.Base(file)) })
-	}
 	switch {
-	case raceDetector && part.IsQuick():
-		files = matching(workerScript)
 	case raceDetector:
-		files = matching(concurrentScript)
+		files = slices.DeleteFunc(files, func(file string) bool { return !concurrentScript.MatchString(filepath.Base(file)) })
 	case part.IsQuick():
 		files = quickScripts(t, files)
 	}
@@ -160,6 +147,10 @@ func scriptFiles(t *testing.T) []string {
 	}
 	return files
 }
+
+// raceOptions is GORACE for a process of the plugin. By default, the race detector adds a second to each process, and changes
+// only an exit code of 0.
+const raceOptions = "atexit_sleep_ms=0 halt_on_error=1"
 
 // setup isolates a script from the git configuration of whoever runs it, and fixes who commits, and when.
 func setup(env *testscript.Env, recorded string) error {
@@ -187,8 +178,7 @@ func setup(env *testscript.Env, recorded string) error {
 		{checksAdvice, "1"},
 		// A command collects its small heap many times otherwise, which takes a quarter of its CPU time.
 		{"GOGC", "400"},
-		// By default, the race detector adds a second to each command, and changes only an exit code of 0.
-		{"GORACE", "atexit_sleep_ms=0 halt_on_error=1"},
+		{"GORACE", raceOptions},
 	} {
 		env.Setenv(v[0], v[1])
 	}

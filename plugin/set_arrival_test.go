@@ -41,6 +41,7 @@ func shopRepo(t *testing.T, container, values string, more map[string]string) *r
 
 // The first line of an edit says what git shows of its arrival, and diff --base has the same rule for its commit.
 func TestFirstLineOfAnEdit(t *testing.T) {
+	t.Parallel()
 	type files = map[string]string
 	const (
 		container = "image: {{ .Values.image }}\nenvFrom: [configMapRef: {name: settings}]\nenv: {{ toJson .Values.env }}"
@@ -157,6 +158,7 @@ func TestFirstLineOfAnEdit(t *testing.T) {
 }
 
 func TestRemovalThatMayNotArrive(t *testing.T) {
+	t.Parallel()
 	const container, limit = "image: web\nresources: {{ toJson .Values.resources }}", "resources: {limits: {cpu: 1, memory: 1Gi}}"
 	r := shopRepo(t, container, limit, map[string]string{
 		"root.yaml":       strings.Replace(teamApplication("root", folderSource("apps")), "ServerSideApply", "PruneLast", 1),
@@ -175,6 +177,7 @@ func TestRemovalThatMayNotArrive(t *testing.T) {
 }
 
 func TestAppOnAnotherBranch(t *testing.T) {
+	t.Parallel()
 	onProd := strings.Replace(teamApplication("shop", folderSource("shop")), "HEAD", "prod", 1)
 	r := shopRepo(t, "image: web", "replicas: 2", map[string]string{"apps/shop.yaml": onProd})
 	git := gittest.Repo{Dir: r.dir}
@@ -188,6 +191,7 @@ func TestAppOnAnotherBranch(t *testing.T) {
 }
 
 func TestValuesThatSetWrites(t *testing.T) {
+	t.Parallel()
 	const (
 		image    = "set image deployment/web main="
 		threeKey = "image: {{ .Values.registry }}/{{ .Values.name }}:{{ .Values.tag }}"
@@ -242,6 +246,7 @@ func TestValuesThatSetWrites(t *testing.T) {
 
 // One key that reaches exactly the named workloads is preferred to a copy for each.
 func TestSetPrefersASharedDefault(t *testing.T) {
+	t.Parallel()
 	const values = "defaults:\n  env:\n  - {name: TZ, value: UTC}\n"
 	template := "{{ range $key, $service := .Values.services }}\n---\n" + strings.NewReplacer(".Values.replicas", "$.Values.replicas").Replace(
 		shopDeployment("{{ .name | default $key }}", "image: web\nenv: {{ toJson (.env | default $.Values.defaults.env) }}")) + "{{ end }}\n"

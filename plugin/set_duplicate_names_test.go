@@ -33,6 +33,7 @@ func threeOverlays() previewtest.Files {
 }
 
 func TestEditBesideADuplicateName(t *testing.T) {
+	t.Parallel()
 	known := func(folder string) previewtest.Files {
 		return previewtest.Files{"apps/own.yaml": teamApplication("own", folderSource(folder))}
 	}
@@ -59,6 +60,7 @@ func TestEditBesideADuplicateName(t *testing.T) {
 }
 
 func TestDiffOfASetWithADuplicateName(t *testing.T) {
+	t.Parallel()
 	valid, twice := fleetOfFolders("shop=shop", "mail=blue"), fleetOfFolders("shop=shop", "mail=blue", "mail=green")
 	for name, tc := range map[string]struct {
 		base, change previewtest.Files

@@ -21,7 +21,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
-	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 
@@ -49,11 +48,13 @@ func repeatedEdits() []repeatedEdit {
 // If an own file has the line, no second one is added.
 // The same holds for a promotion from another environment.
 // HIDDEN_SEEDS is the number of repositories, and JUDGE_PLUGIN another build of the plugin.
+//
+//test:seeds
 func TestSetLeavesOtherEnvironmentsAlone(t *testing.T) {
-	seeds := drawnSeeds(55, layoutKinds)
+	t.Parallel()
 	type count struct{ tried, written int }
 	var ofOverlays, ofCharts, promotions count
-	for seed := range seeds {
+	for _, seed := range drawnSeeds(t, 55, layoutKinds) {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			l := newHiddenLayout(seed)
 			named, isNameable := l.chooseEnvironment()
@@ -90,13 +91,16 @@ func TestSetLeavesOtherEnvironmentsAlone(t *testing.T) {
 		})
 	}
 	t.Logf("overlays: %+v, charts: %+v, promotions: %+v", ofOverlays, ofCharts, promotions)
+	if testing.Short() {
+		return // A few repositories do not tell how often edits are refused.
+	}
 	if 20*(ofOverlays.tried-ofOverlays.written) > ofOverlays.tried {
 		t.Error("more than one edit of an overlay in twenty was refused")
 	}
-	if !part.IsQuick() && 3*ofCharts.written < ofCharts.tried {
+	if 3*ofCharts.written < ofCharts.tried {
 		t.Error("too few edits of charts were written to show anything")
 	}
-	if !part.IsQuick() && 2*promotions.written <= promotions.tried {
+	if 2*promotions.written <= promotions.tried {
 		t.Error("too few promotions were written to show anything")
 	}
 }

@@ -17,7 +17,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
-	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
@@ -95,8 +94,10 @@ func (r *remoteRepo) build(t *testing.T, dir string) manifest.Object {
 }
 
 // After set, Kustomize gives the wanted field, all else is as before, and why names the changed line.
+//
+//test:seeds
 func TestSetInGeneratedOverlays(t *testing.T) {
-	part.LeaveToGate(t)
+	t.Parallel()
 	const container = "spec.template.spec.containers[name=main]."
 	edits := []struct{ command, argument, field, want string }{
 		{"image", "main=shop:1.70", container + "image", "shop:1.70"},
@@ -105,7 +106,7 @@ func TestSetInGeneratedOverlays(t *testing.T) {
 		{"resources", "--limits=cpu=7000m", container + "resources.limits.cpu", "7000m"},
 		{"env", "LEVEL=70", container + "env[name=LEVEL].value", "70"},
 	}
-	for seed := range 40 {
+	for _, seed := range drawnSeeds(t, 40, len(edits)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			random, edit := rand.New(rand.NewPCG(98, uint64(seed))), edits[seed%len(edits)]
 			overlays := []string{"prod", "test", "dev"}[:1+random.IntN(3)]
@@ -146,6 +147,7 @@ func TestSetInGeneratedOverlays(t *testing.T) {
 }
 
 func TestSetWithoutAChart(t *testing.T) {
+	t.Parallel()
 	type files = map[string]string
 	const memory, image = "set resources deployment/web --limits=memory=3Gi --app prod", "set image deployment/web main=shop:v3 --app prod"
 	const taint, newPatch = "set toleration prod pool=web:NoSchedule", "prod/deployment-web-patch.yaml prod/kustomization.yaml"
@@ -268,6 +270,7 @@ func TestSetWithoutAChart(t *testing.T) {
 
 // validate puts a finding on the line that why names.
 func TestWhyAndValidateNameOneLine(t *testing.T) {
+	t.Parallel()
 	files := overlayFiles("prod")
 	files["prod/kustomization.yaml"] += "replicas:\n- name: web\n  count: -1\n"
 	r := newRemoteRepo(t, files)
@@ -276,6 +279,7 @@ func TestWhyAndValidateNameOneLine(t *testing.T) {
 }
 
 func TestWhyTakesTheNameOfAVariable(t *testing.T) {
+	t.Parallel()
 	files := overlayFiles("prod")
 	files["base/web.yaml"] += `        envFrom: [secretRef: {name: login}, {prefix: SITE_, configMapRef: {name: site}}]
       - name: side

@@ -15,6 +15,7 @@ import (
 
 // An edit goes to the app's own files, and get names the same place. No app applies the Application of staging here.
 func TestEditGoesToOwnFiles(t *testing.T) {
+	t.Parallel()
 	type files = map[string]string
 	const (
 		overlay, ownValues = "staging/kustomization.yaml", "staging/values.yaml"
@@ -140,6 +141,7 @@ func TestEditGoesToOwnFiles(t *testing.T) {
 
 // The next sync of the other app would take the edit back.
 func TestEditOfAnObjectThatAnotherAppApplies(t *testing.T) {
+	t.Parallel()
 	files := previewtest.Files{"a/web.yaml": plainWeb, "b/web.yaml": plainWeb}
 	for _, name := range []string{"a", "b"} {
 		files["apps/"+name+".yaml"] = teamApplication(name, folderSource(name+", directory: {recurse: true}"))
@@ -150,6 +152,7 @@ func TestEditOfAnObjectThatAnotherAppApplies(t *testing.T) {
 
 // Each root is the installation of one cluster, although their files share a folder.
 func TestRootsWithTheSameApplications(t *testing.T) {
+	t.Parallel()
 	files := previewtest.Files{}
 	for _, name := range []string{"staging", "prod"} {
 		files["roots/"+name+".yaml"] = teamApplication("root-"+name, folderSource("apps/"+name))
@@ -160,6 +163,7 @@ func TestRootsWithTheSameApplications(t *testing.T) {
 }
 
 func TestGetListsOwnFiles(t *testing.T) {
+	t.Parallel()
 	r := newRemoteRepo(t, previewtest.Join(previewtest.Chart("web", "", ""), previewtest.Files{
 		"test/a.yaml": "", "test/b.yaml": "", "eu.yaml": "",
 		"apps/test.yaml": teamApplication("test", folderSource("web, helm: {valueFiles: [/test/a.yaml, /test/b.yaml, /eu.yaml]}")),
@@ -169,6 +173,7 @@ func TestGetListsOwnFiles(t *testing.T) {
 
 // The map does not know which value files the chart of a mirror's app has. The preview says that the edit can affect that app.
 func TestEditThatCanAffectAnotherAppIsRefused(t *testing.T) {
+	t.Parallel()
 	source := folderSource("web, helm: {valueFiles: [values-test.yaml]}")
 	r := newRemoteRepo(t, previewtest.Join(previewtest.Chart("web", "size: 1\n", previewtest.ConfigMap("web", "{{ .Values.size }}")), previewtest.Files{
 		"web/values-test.yaml": "size: 2\n", "apps/test.yaml": teamApplication("test", source),
@@ -180,6 +185,7 @@ func TestEditThatCanAffectAnotherAppIsRefused(t *testing.T) {
 
 // The preview says of both sets that an edit can affect them, but only one has a path that fits the edited file.
 func TestEditBesideASetThatCannotBeGenerated(t *testing.T) {
+	t.Parallel()
 	for path, tc := range map[string]struct {
 		code int
 		want string
@@ -198,6 +204,7 @@ func TestEditBesideASetThatCannotBeGenerated(t *testing.T) {
 
 // The advice for a lower file does not repeat a command that has a secret.
 func TestAdviceForALowerFileHasNoSecret(t *testing.T) {
+	t.Parallel()
 	const secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: web}\nstringData: {word: {{ .Values.word }} }\n"
 	r := newRemoteRepo(t, previewtest.Join(previewtest.Chart("web", "word: a\n", secret), previewtest.Files{
 		".apl.yaml": "secrets: [{app: test/test, path: word, rule: secret-rendered, reason: made up}]\n",
@@ -208,6 +215,7 @@ func TestAdviceForALowerFileHasNoSecret(t *testing.T) {
 
 // A killed run leaves its new patch and its kustomization in the work tree.
 func TestPatchOfAKilledRun(t *testing.T) {
+	t.Parallel()
 	const edit = "set resources deployment/web --limits=memory=70Gi --app prod --offline --write"
 	r, git := newRepoWithAuthor(t, overlayFiles("staging", "prod"))
 	r.expect(t, edit, 0, "")

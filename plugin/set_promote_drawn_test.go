@@ -10,7 +10,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
-	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 
@@ -94,10 +93,13 @@ func tagsAllowedFor(target drawnContainer, staging []drawnContainer) []string {
 
 // No container gets the tag of another image, or of another workload's. A promotion is whole, or it writes nothing.
 // HIDDEN_SEEDS is the number of repositories, and JUDGE_PLUGIN another build of the plugin.
+//
+//test:seeds
 func TestPromotionOfDrawnApps(t *testing.T) {
-	seeds := drawnSeeds(40, 5)
+	t.Parallel()
+	seeds := drawnSeeds(t, 40, 5)
 	written := 0
-	for seed := range seeds {
+	for _, seed := range seeds {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			random := rand.New(rand.NewPCG(132, uint64(seed)))
 			staging, prod := drawApp(random, 2), drawApp(random, 1)
@@ -122,8 +124,8 @@ func TestPromotionOfDrawnApps(t *testing.T) {
 			}
 		})
 	}
-	t.Logf("%d of %d promotions were written", written, seeds)
-	if !part.IsQuick() && 3*written < seeds {
+	t.Logf("%d of %d promotions were written", written, len(seeds))
+	if !testing.Short() && 3*written < len(seeds) {
 		t.Error("too few promotions were written to show anything")
 	}
 }

@@ -37,6 +37,7 @@ func newRepoWithAuthor(t *testing.T, files map[string]string) (*remoteRepo, gitt
 }
 
 func TestPromote(t *testing.T) {
+	t.Parallel()
 	type files = map[string]string
 	const (
 		promote   = "--from staging --app prod"
@@ -194,6 +195,7 @@ func TestPromote(t *testing.T) {
 }
 
 func TestPromoteFromAnotherBranch(t *testing.T) {
+	t.Parallel()
 	files := overlayFiles("staging", "prod")
 	files["apps/staging.yaml"] = strings.Replace(files["apps/staging.yaml"], "HEAD", "next", 1)
 	r, git := newRepoWithAuthor(t, files)

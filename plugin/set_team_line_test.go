@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"path"
 	"regexp"
 	"strconv"
@@ -13,17 +12,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
-	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
-
-// drawnSeeds returns the number of repositories that a property test draws: HIDDEN_SEEDS, or else one of two defaults.
-func drawnSeeds(usual, quick int) int {
-	if part.IsQuick() {
-		return quick
-	}
-	return fixture.Must(strconv.Atoi(cmp.Or(os.Getenv("HIDDEN_SEEDS"), strconv.Itoa(usual))))
-}
 
 // teamLayout is a repository with two environments. The first is edited, and a file of its own has its tag.
 type teamLayout struct {
@@ -106,8 +96,11 @@ spec:
 
 // After an edit, a change of the line that had the tag still arrives. Only an assumed reader of that file is a reason to refuse.
 // HIDDEN_SEEDS is the number of repositories, and JUDGE_PLUGIN another build of the plugin.
+//
+//test:seeds
 func TestTeamsLineStaysAlive(t *testing.T) {
-	for seed := range drawnSeeds(30, 4) {
+	t.Parallel()
+	for _, seed := range drawnSeeds(t, 30, 6) {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			l := newTeamLayout(seed)
 			r, _ := newRepoWithAuthor(t, l.files)

@@ -12,7 +12,10 @@ import (
 	"slices"
 	"strings"
 	"syscall"
-	"testing"
+	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
+	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 // sharedProgram is the name under which the test binary runs one command after the other.
@@ -26,8 +29,11 @@ const maxSharedCommands = 200
 type sharedCommand struct {
 	Dir  string
 	Args []string
-	// StartsWorkers is true if Kustomize and Jsonnet run in processes of their own, as they do for users.
-	StartsWorkers bool
+	// Variables is the environment that the command looks up. Kustomize and Jsonnet then run in the shared process. If it is
+	// nil, the command runs as it does for users: in the environment of the process, and with workers of its own.
+	Variables map[string]string
+	// SilenceLimit is that of fetch.Run. It applies only together with Variables.
+	SilenceLimit time.Duration
 }
 
 // outcome is the result of a command.
@@ -46,28 +52,6 @@ type sharedProcess struct {
 	codes          *gob.Decoder
 	stdout, stderr *os.File
 	files          []*os.File // They are closed when the process stops.
-}
-
-// commandRunner runs kubectl-apl with some arguments.
-type commandRunner func(args ...string) (code int, out, errOut string)
-
-// newCommandRunner is for a test that runs hundreds of commands, which runMain would all keep in the test's heap.
-func newCommandRunner(t *testing.T) commandRunner {
-	env := []string{"GOGC=400", "TMPDIR=" + t.TempDir()}
-	for name, value := range quietEnv(t) {
-		env = append(env, name+"="+value)
-	}
-	dir := t.TempDir()
-	process := &sharedProcess{}
-	t.Cleanup(process.stop)
-	return func(args ...string) (int, string, string) {
-		t.Helper()
-		result, err := process.run(env, sharedCommand{Dir: dir, Args: args})
-		if err != nil {
-			t.Fatalf("%q: %v\n%s", args, err, result.errOut)
-		}
-		return result.code, result.out, result.errOut
-	}
 }
 
 // run starts a new process if the environment has changed, because Go and libraries read some variables only once.
@@ -118,15 +102,15 @@ func (p *sharedProcess) start(env []string) error {
 	return errors.Join(commands.Close(), codes.Close())
 }
 
+// stop lets the process end by itself, because a process that is killed writes no coverage data.
 func (p *sharedProcess) stop() {
 	if p.cmd == nil {
 		return
 	}
-	_ = p.cmd.Process.Kill() // It may have died.
-	_ = p.cmd.Wait()
 	for _, file := range p.files {
 		_ = file.Close()
 	}
+	_ = p.cmd.Wait() // It may have died.
 	p.cmd = nil
 }
 
@@ -144,14 +128,27 @@ func serveCommands() {
 		if err := errors.Join(os.Chdir(command.Dir), os.Setenv("PWD", command.Dir)); err != nil {
 			panic(err)
 		}
-		worker := ""
-		if command.StartsWorkers {
-			worker, _ = os.Executable()
-		}
-		if codes.Encode(runPluginWith(worker, command.Args)) != nil {
+		if codes.Encode(command.runHere()) != nil {
 			return
 		}
 	}
+}
+
+// runHere runs the command on the streams of this process, and returns its exit code.
+func (c sharedCommand) runHere() int {
+	if c.Variables == nil {
+		return runPlugin(c.Args)
+	}
+	lookup := func(name string) (string, bool) {
+		value, isSet := c.Variables[name]
+		return value, isSet
+	}
+	ctx := context.Background()
+	if c.SilenceLimit > 0 {
+		ctx = fetch.WithRun(ctx, &fetch.Run{SilenceLimit: c.SilenceLimit})
+	}
+	streams := cli.Streams{In: strings.NewReader(""), Out: os.Stdout, ErrOut: os.Stderr}
+	return runInProcess(ctx, c.Args, streams, cli.Env{Lookup: lookup, Now: time.Now, Version: "v0.0.0-test"})
 }
 
 // unnamedFile returns a temporary file that is gone once it is closed.

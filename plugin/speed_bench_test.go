@@ -36,6 +36,7 @@ func largeValues(tb testing.TB, size int) []string {
 }
 
 func TestValuesRefusesAFileOverItsLimit(t *testing.T) {
+	t.Parallel()
 	out, err := exec.CommandContext(t.Context(), "kubectl-apl", largeValues(t, 17<<20)...).CombinedOutput()
 	if err == nil || !strings.Contains(string(out), wikiCustom+": larger than 16 MiB") {
 		t.Errorf("got %v: %.200s", err, out)

@@ -162,8 +162,9 @@ error: not every cluster could be read.*
 
 // No cluster answers until all have been asked, so reading one after the other would fail.
 //
-//test:race-all
+//test:race
 func TestFleetAsksClustersAtOnce(t *testing.T) {
+	t.Parallel()
 	names := []string{"west", "east", "south", "north"}
 	f, all := newFleet(t), make(chan struct{})
 	var asked atomic.Int32
@@ -194,8 +195,9 @@ func TestFleetAsksClustersAtOnce(t *testing.T) {
 
 // An auth-provider saves new tokens in the kubeconfig. The issuer accepts each refresh token once, as Dex does.
 //
-//test:race-all
+//test:race
 func TestFleetRefreshesOIDCTokensTogether(t *testing.T) {
+	t.Parallel()
 	f := newFleet(t)
 	var refreshes atomic.Int32
 	issuer := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -253,6 +255,7 @@ func TestFleetInterruptedPrintsNoVerdict(t *testing.T) {
 }
 
 func TestFleetRefusesBeforeAnyRequest(t *testing.T) {
+	t.Parallel()
 	f := newFleet(t)
 	server := f.add("staging", untouched(t))
 	f.add("production", untouched(t))

@@ -38,6 +38,7 @@ func onTerminal(cmd *exec.Cmd, columns, rows int) (string, error) {
 }
 
 func TestErrorsFitTheTerminal(t *testing.T) {
+	t.Parallel()
 	const folder = "no/such/folder/with-a-name/that-is-long-enough/to-need-its-own-line"
 	cmd := exec.CommandContext(t.Context(), "kubectl-apl", "values", "shop/web", "--repo", folder)
 	cmd.Dir = t.TempDir()
@@ -112,6 +113,7 @@ func fits(ts *testscript.TestScript, neg bool, args []string) {
 }
 
 func TestHelpFitsAScreen(t *testing.T) {
+	t.Parallel()
 	var visit func(*cobra.Command)
 	visit = func(cmd *cobra.Command) {
 		_, out, _ := runMain(t, append(strings.Fields(cmd.CommandPath())[2:], "--help")...)
@@ -124,6 +126,7 @@ func TestHelpFitsAScreen(t *testing.T) {
 }
 
 func TestRecordedPlanFitsAScreen(t *testing.T) {
+	t.Parallel()
 	dir, repo := shared.Corpus(t), t.TempDir()
 	if err := os.CopyFS(repo, os.DirFS(filepath.Join(dir, "values-repo"))); err != nil {
 		t.Fatal(err)

@@ -135,8 +135,11 @@ var wayBack = regexp.MustCompile(`(?m)^Next .*: (?:kubectl apl|(git)) (.*(?:--wr
 
 // history lists each change of a drawn history, and its way back leads to the objects before the last one. It has none if that
 // change has gone back itself. HIDDEN_SEEDS is the number of histories, and JUDGE_PLUGIN another build of the plugin.
+//
+//test:seeds
 func TestWayBackOfDrawnHistories(t *testing.T) {
-	for seed := range drawnSeeds(24, 4) {
+	t.Parallel()
+	for _, seed := range drawnSeeds(t, 24, 4) {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			h := newDrawnHistory(t, seed)
 			h.change(t, tagWords)

@@ -73,6 +73,7 @@ func commitAll(tb testing.TB, dir string) {
 
 // TestValidateCorpus holds that nothing is wrong with the recorded platform before its move, nor after it.
 func TestValidateCorpus(t *testing.T) {
+	t.Parallel()
 	before := &platformRepo{dir: filepath.Join(shared.Corpus(t), "values-repo"), charts: shared.Corpus(t)}
 	if list := before.validate(t); len(list) > 0 {
 		t.Errorf("a repo that has not moved yet is clean: %s", worst(list, finding.Info))
@@ -98,6 +99,7 @@ func worst(list []finding.Finding, from finding.Severity) string {
 
 // TestValidateIsQuiet holds that what Helm logs of values which nobody installs is not shown.
 func TestValidateIsQuiet(t *testing.T) {
+	t.Parallel()
 	r := migratedCorpus(t)
 	r.write(t, r.path(".apl.yaml"), corpusExceptions)
 	code, _, errOut := runMain(t, "validate", "--repo", r.dir, "--charts", r.charts)

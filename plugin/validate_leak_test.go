@@ -14,6 +14,7 @@ import (
 // TestValidateLeaksNothing holds that no format shows a secret that a value file holds, in whatever it is found and whatever else is wrong with it
 // (case E11).
 func TestValidateLeaksNothing(t *testing.T) {
+	t.Parallel()
 	const hidden = `Zq8-<plain>&"2024"`
 	quoted, err := json.Marshal(hidden)
 	if err != nil {

@@ -1,7 +1,6 @@
 package plugin_test
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -10,14 +9,12 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
-	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 // The files of the recorded platform that the table below breaks.
@@ -59,6 +56,7 @@ type edit func(t *testing.T, r *platformRepo)
 // TestEachRule breaks each rule by one edit of a values repo that is clean, and expects that finding at its place, and no other. The
 // notes that the repo has anyway are not looked at.
 func TestEachRule(t *testing.T) {
+	t.Parallel()
 	base := platformToValidate(t)
 	findingsOfBase := map[string][]finding.Finding{} // by the arguments of validate
 	// These need a history or an app of Argo CD, and the scripts overrides.txtar and overrides_reverted.txtar have them.
@@ -509,24 +507,6 @@ func (r *platformRepo) copy(t *testing.T) *platformRepo {
 		t.Fatal(err)
 	}
 	return out
-}
-
-// quietEnv is an environment in which git has no settings of whoever runs the tests.
-func quietEnv(t testing.TB) map[string]string {
-	return map[string]string{
-		"HOME": t.TempDir(), "GIT_CONFIG_NOSYSTEM": "1", "GIT_CONFIG_GLOBAL": os.DevNull, "PATH": os.Getenv("PATH"),
-		"GIT_AUTHOR_NAME": "Ada", "GIT_AUTHOR_EMAIL": "ada@example.test", "GIT_COMMITTER_NAME": "Cleo", "GIT_COMMITTER_EMAIL": "cleo@example.test",
-	}
-}
-
-// runMain runs a command in this process.
-func runMain(t testing.TB, args ...string) (code int, out, errOut string) {
-	t.Helper()
-	env := quietEnv(t)
-	var stdout, stderr bytes.Buffer
-	code = runInProcess(t.Context(), args, cli.Streams{In: strings.NewReader(""), Out: &stdout, ErrOut: &stderr},
-		cli.Env{Now: time.Now, Version: "v0.0.0-test", Lookup: func(name string) (string, bool) { value, ok := env[name]; return value, ok }})
-	return code, stdout.String(), stderr.String()
 }
 
 func (r *platformRepo) path(file string) string {

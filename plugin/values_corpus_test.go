@@ -29,6 +29,7 @@ import (
 // file, line and next value is right: without what stands on that line, Helm has the next value, or none.
 func TestValuesCorpus(t *testing.T) {
 	part.LeaveToGate(t)
+	t.Parallel()
 	r := migratedCorpus(t)
 	var files []string
 	if err := filepath.WalkDir(filepath.Join(r.dir, "env"), func(path string, _ os.DirEntry, err error) error {

@@ -21,6 +21,7 @@ func numbered(format string, size int) string {
 }
 
 func TestDeepValuesAreRefused(t *testing.T) {
+	t.Parallel()
 	const refusal = "nested more than 128 levels deep"
 	deep := "deep: " + strings.Repeat("{a: ", 2000) + "1" + strings.Repeat("}", 2000) + "\n"
 	r := migratedPlatform(t)
@@ -49,6 +50,7 @@ func TestDeepValuesAreRefused(t *testing.T) {
 // An edit of a large file traces only a part of it. It must show the same, and hide the same secrets.
 func TestEditOfLargeFile(t *testing.T) {
 	part.LeaveToGate(t)
+	t.Parallel()
 	const own = "replicas: 2\nlogin:\n  name: DB_PASSWORD\n  value: k7Qw2zR9xLp4\nstorage:\n  size: 1Gi\n  class: fast\n"
 	r := migratedPlatform(t)
 	for _, edit := range []string{"--set=replicas=5", "--set=storage.size=2Gi", "--unset=storage.size", "--set=login.value=Zx9", "--set=other=k7Qw2zR9xLp4"} {

@@ -1,7 +1,6 @@
 package plugin_test
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -9,14 +8,12 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
-	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
-	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
 // verbatimTemplate renders the managed objects, or the custom ones in next once the platform lets them through. So a change
@@ -156,12 +153,10 @@ func (s verdictSite) writeCustomFiles(t *testing.T, changes []objectChange) {
 	}
 }
 
-// apl runs a command in this process, which saves most of the time that it takes.
+// apl runs a command in the site's repository.
 func (s verdictSite) apl(t *testing.T, args ...string) (code int, stdout []byte, stderr string) {
-	var out, errOut bytes.Buffer
-	streams := cli.Streams{In: strings.NewReader(""), Out: &out, ErrOut: &errOut}
-	code = runInProcess(t.Context(), append(args, "--repo", s.Dir), streams, cli.Env{Lookup: s.Lookup, Now: time.Now})
-	return code, out.Bytes(), errOut.String()
+	code, out, stderr := runInPool(t, sharedCommand{Args: append(args, "--repo", s.Dir), Variables: s.Env})
+	return code, []byte(out), stderr
 }
 
 // decode runs a command with the charts, and reads its JSON.

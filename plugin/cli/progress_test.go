@@ -23,7 +23,7 @@ func screen(out io.Writer, width int, step time.Duration) *progressWriter {
 	}}
 }
 
-//test:race-all
+//test:race
 func TestProgress(t *testing.T) {
 	cases := map[string]struct {
 		reason string
@@ -85,7 +85,7 @@ func TestProgress(t *testing.T) {
 
 // TestDuring holds that a stage is over when it is said to be: nothing is drawn after.
 //
-//test:race-all
+//test:race
 func TestDuring(t *testing.T) {
 	var out strings.Builder
 	s := screen(&out, 80, time.Second)
@@ -192,7 +192,7 @@ func TestMayDraw(t *testing.T) {
 	}
 }
 
-//test:race-all
+//test:race
 func TestWaitsAreLoggedWithoutATerminal(t *testing.T) {
 	var log strings.Builder
 	var elapsed time.Duration

@@ -271,7 +271,7 @@ func changes(a compare.App) (out []string) {
 
 // TestObjects compares rendered objects with those of a real API server.
 //
-//test:race-all
+//test:race
 func TestObjects(t *testing.T) {
 	c := testcluster.Start(t)
 	o := newObjects(t, c)

@@ -86,7 +86,7 @@ func tree(t *testing.T, dir string) []string {
 	return list
 }
 
-//test:race-all
+//test:race
 func TestFetch(t *testing.T) {
 	part.LeaveToGate(t)
 	repo, ids := upstream(t)

@@ -88,7 +88,7 @@ func TestLock(t *testing.T) {
 
 // Runs at the same time come one after the other, and each commit stands on the one before.
 //
-//test:race-all
+//test:race
 func TestSavesAtOnce(t *testing.T) {
 	repo := gittest.New(t)
 	const runs = 8

@@ -412,7 +412,7 @@ func serve(t *testing.T, r remote, answer http.HandlerFunc) {
 
 // Runs at once that all push: one commit arrives, and nobody fails.
 //
-//test:race-all
+//test:race
 func TestPushesAtOnce(t *testing.T) {
 	r := newRemote(t)
 	var all sync.WaitGroup

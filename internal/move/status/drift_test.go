@@ -97,7 +97,7 @@ func TestNotPushed(t *testing.T) {
 
 // TestDrift holds that an app that is handed off, and has other values in the cluster, says where the repo's have got stuck.
 //
-//test:race-all
+//test:race
 func TestDrift(t *testing.T) {
 	old, edited := written(), written()
 	edited["env/values/docs/wiki/values.custom.yaml"] = "b: {c: 3}\n"

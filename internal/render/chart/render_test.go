@@ -129,7 +129,7 @@ func TestRenderRefused(t *testing.T) {
 	}
 }
 
-//test:race-all
+//test:race
 func TestRenderGivesUp(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Millisecond)
 	defer cancel()
@@ -141,7 +141,7 @@ func TestRenderGivesUp(t *testing.T) {
 
 // TestRenderTogether holds that several may render one chart at once, and that each gets what its values ask for.
 //
-//test:race-all
+//test:race
 func TestRenderTogether(t *testing.T) {
 	c := load(t, "web")
 	var running sync.WaitGroup

@@ -413,7 +413,7 @@ func (g *gitFunc) Fetch(_ context.Context, _, _, dir string) (string, error) {
 	return g.commit, g.err
 }
 
-//test:race-all
+//test:race
 func TestGit(t *testing.T) {
 	const first, second = "1111111111111111111111111111111111111111", "2222222222222222222222222222222222222222"
 	git, cache := &gitFunc{commit: first}, t.TempDir()
@@ -645,7 +645,7 @@ func TestBadArchives(t *testing.T) {
 
 // TestManyAtOnce has stores that share nothing but the cache, as processes do, want the same at once.
 //
-//test:race-all
+//test:race
 func TestManyAtOnce(t *testing.T) {
 	const workers = 24
 	r, cache := newHelmRepo(t), filepath.Join(t.TempDir(), "cache")
