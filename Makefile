@@ -196,8 +196,9 @@ controlplane: $(CONTROLPLANE)/kube-apiserver $(ENGINES) ## Build the API server 
 # A test says by its build tags what it needs: apiserver, or e2e for Argo CD and other programs. The tag long leaves it to
 # ci-full. CONTRIBUTING.md describes the levels.
 
-# Collecting less often saves tests and API servers CPU time. test-long keeps the default, because it measures memory.
-test test-all test-draws test-apiserver test-race test-race-all test-install test-release test-argocd test-e2e: export GOGC ?= 400
+# Collecting less often saves tests, API servers and the compiler CPU time. test-long keeps the default, because it measures memory.
+test test-all test-seeds test-draws test-apiserver test-race test-install test-release test-move test-argocd test-e2e: export GOGC ?= 400
+argocd check-readme check-systems: export GOGC ?= 400
 
 # The gate sets CHECK_SKIPS where the recorded data is. A test that skips then fails, unless hack/skips accepts its reason.
 TEST = $(GO) $(if $(CHECK_SKIPS),run ./hack/skips,test)
@@ -213,7 +214,7 @@ QUICK_TESTS := 1
 .PHONY: test
 test: ## Run the tests that need only Go and git, with few random draws, and without most scripts and the dearest tests
 	QUICK_TESTS=$(QUICK_TESTS) $(GO_TEST) $(if $(TEST_TAGS),-tags $(TEST_TAGS)) -short ./plugin ./internal/git/gitrepo ./internal/move ./...
-	@test -z '$(QUICK_TESTS)' || echo 'Passed. The next level is .ci/run: it adds the other scripts, the checks, an API server, the race detector and Argo CD.'
+	@test -z '$(QUICK_TESTS)' || echo 'Passed. The next level is .ci/run: it adds the other scripts, the checks, an API server and Argo CD.'
 
 # One run builds each package's tests once, and no core waits between two steps.
 .PHONY: test-all
@@ -230,13 +231,14 @@ test-apiserver: controlplane ## Run only the tests that need an API server, with
 	$(ASSETS) hack/run-tests.sh apiserver '' $(GO_TEST)
 
 # With cgo, which the detector needs, Kustomize's support for Go plugins takes the C linker and keeps all dead code.
-.PHONY: test-race test-race-all
+.PHONY: test-race
 test-race: controlplane ## Run the tests that are marked //test:race, with the race detector where there is a C compiler
-test-race-all: controlplane ## Do the same, also for those that are marked //test:race-all
-test-race: export QUICK_TESTS := 1
-test-race test-race-all:
 	@test -n '$(RACE)' || echo 'no C compiler here: running without the race detector'
-	$(if $(RACE),CGO_ENABLED=1) $(ASSETS) hack/run-tests.sh $(@:test-%=%) apiserver,kustomize_disable_go_plugin_support $(GO_TEST) -short $(RACE)
+	$(if $(RACE),CGO_ENABLED=1) $(ASSETS) hack/run-tests.sh //test:race apiserver,kustomize_disable_go_plugin_support $(GO_TEST) -short $(RACE)
+
+.PHONY: test-seeds
+test-seeds: ## Run the tests that are marked //test:seeds, on all their generated repositories
+	hack/run-tests.sh //test:seeds '' $(GO_TEST)
 
 .PHONY: test-draws
 test-draws: ## Run the tests of make test with all random draws, as go test ./... does
@@ -261,10 +263,13 @@ argocd: build controlplane $(ARGOCD)/argocd
 KUSTOMIZE_TEST = PATH='$(CURDIR)/$(ARGOCD)':"$$PATH" $(TEST) -vet=off -count 1 -tags e2e -run '^TestKustomizeProgram' ./internal/render
 
 # Each test has its own Argo CD, and mostly waits for its polls. inParallel limits how many run at once.
-.PHONY: test-argocd
-test-argocd: argocd ## Run the move, the controller and a short judge on a real Argo CD, which is installed on first use
+.PHONY: test-move test-argocd
+test-move: argocd ## Move a platform, override a value and roll back on a real Argo CD, which is installed on first use
+test-argocd: argocd ## Do the same, and also run the controller, the edits and a short judge on it
+test-move: ARGOCD_TESTS := -run '^TestMove$$'
+test-move test-argocd:
 	$(KUSTOMIZE_TEST)
-	$(E2E_TEST) -tags e2e -short -parallel 16 -timeout 35m ./internal/test/e2e
+	$(E2E_TEST) -tags e2e -short -parallel 16 -timeout 35m $(ARGOCD_TESTS) ./internal/test/e2e
 
 .PHONY: test-e2e
 test-e2e: argocd $(KUBECTL) ## Run all tests on a real Argo CD and its Helm
@@ -348,7 +353,7 @@ check-systems: ## Fail when our code or its tests do not compile for Windows or 
 	$(GO) run ./hack/typecheck windows darwin
 
 .PHONY: lint
-lint: $(GOLANGCI) ## Run golangci-lint, built on first use
+lint: $(GOLANGCI) ## Run golangci-lint, which is installed on first use
 	$(GOLANGCI) run --allow-serial-runners ./...
 
 # A function that only tests call belongs into a test file. deadcode exits with 0 whatever it finds.
@@ -385,29 +390,50 @@ check-generated: ## Fail when a generated file is not current
 
 CHECKS := check-fmt check-mod check-systems lint vet check-dead check-generated
 
+# The gate runs each of these steps only if its inputs have changed. The inputs are pathspecs of git.
+GATE_INPUTS := Makefile .ci go.mod ':(glob)hack/*.sh'
+INPUTS_check-dead := '*.go' ':!*_test.go'
+INPUTS_check-readme := README.md docs/set.svg hack/demo hack/kubectl testdata/demo testdata/platform testdata/two \
+	internal/report plugin/cli webhook
+INPUTS_test-install := action.yml .pre-commit-hooks.yaml ci config hack/chart hack/ci testdata/compat \
+	docs/guide/ci.md docs/guide/deploy.md plugin/apps/diff_exit.go
+INPUTS_test-argocd := cmd/apl-controller config hack/controlplane internal/cluster internal/controller internal/move \
+	internal/check/syncrisk internal/model/syncrules internal/preview/relations internal/test/e2e internal/test/judge
+
+# if-changed returns a step if its inputs or the gate itself have changed, and otherwise its second argument.
+if-changed = $(if $(shell hack/changed.sh $(GATE_INPUTS) $(INPUTS_$1) && echo yes),$1,$2)
+
 # Cheap steps come first. check-readme runs the demos.
-CI_STEPS := $(CHECKS) check-readme test-argocd test-all test-install test-race
+ALL_CI_STEPS := $(CHECKS) check-readme test-argocd test-all test-install
+CI_STEPS = $(patsubst check-dead,$(call if-changed,check-dead),$(CHECKS)) $(call if-changed,check-readme) \
+	$(call if-changed,test-argocd,test-move) test-all $(call if-changed,test-install)
 
-# test-draws and test-apiserver run all that test-all does. test-release, test-race-all and test-e2e include test-install, test-race
-# and test-argocd.
-FULL_STEPS := $(CHECKS) check-readme test-draws test-apiserver test-release test-race-all test-long check-krew test-e2e test-e2e-older test-pods
+# test-draws and test-apiserver run all that test-all and test-seeds do. test-release includes test-install, and test-e2e test-argocd.
+FULL_STEPS := $(CHECKS) check-readme test-draws test-apiserver test-release test-race test-long check-krew test-e2e test-e2e-older test-pods
 
-# test-argocd mostly waits, so it runs beside the steps after it. What they share with it is built first, by the target argocd.
+# The tests on Argo CD mostly wait, so they run beside the steps after them. The target argocd first builds what they share.
 define steps
-@MAKE='$(MAKE)' hack/steps.sh $(patsubst test-argocd,argocd 'test-argocd&',$1)
+@MAKE='$(MAKE)' hack/steps.sh $(foreach step,$1,$(if $(filter test-move test-argocd,$(step)),argocd '$(step)&',$(step)))
 endef
 
 .PHONY: check
-check: ## Check format, go.mod, lint, vet, dead code and generated files, without running tests
+check: ## Check format, go.mod, other systems, lint, vet, dead code and generated files, without running tests
 	+$(call steps,$(CHECKS))
 
-# A fixed seed gives a commit the same verdict each time. The test targets alone draw at random.
+# These fixed numbers give a commit the same result each time. The test targets alone let rapid draw at random.
 ci ci-full: export RAPID_SEED ?= 1
+ci: export SEED_GROUP ?= $(shell git rev-parse HEAD^{tree} | cut -c 1-6)
 ci ci-full: export CHECK_SKIPS ?= $(wildcard ../shared/corpus)
 
+# CHECKED_COMMIT is the commit that a run of the gate checks. It is empty if the work tree has changes, or if you choose the steps.
+CHOOSES_STEPS = $(SKIP)$(filter-out file,$(origin CI_STEPS))
+CHECKED_COMMIT = $(if $(CHOOSES_STEPS)$(shell git status --porcelain),,$(shell git rev-parse HEAD))
+
 .PHONY: ci
-ci: ## Run everything that the project's gate runs, in its order (SKIP="STEP...")
+ci: ## Run the steps of the project's gate, some of them only if their inputs have changed (SKIP="STEP...")
+	@echo 'left out: $(or $(filter-out $(filter-out $(SKIP),$(CI_STEPS)),$(ALL_CI_STEPS)),nothing)'
 	+$(call steps,$(filter-out $(SKIP),$(CI_STEPS)))
+	-$(if $(CHECKED_COMMIT),git update-ref refs/gate/passed $(CHECKED_COMMIT))
 
 # PODS_NODE is a script that starts a node with an image, and runs a command beside it. Where there is one, ci-full uses it.
 PODS_NODE ?= $(if $(PODS_LOAD),,$(wildcard ../shared/node/run))
@@ -422,22 +448,19 @@ ci-full: ## Run the gate, the long sweeps, all end-to-end tests, pods, krew and 
 		{ echo 'test-pods needs an empty cluster: pass PODS_LOAD as CONTRIBUTING.md shows, or SKIP=test-pods' >&2; exit 2; }
 	+$(call steps,$(filter-out $(SKIP),$(FULL_STEPS)))
 
-# .github/workflows/ci.yaml runs each of these as a job. It has a job of its own for test-pods.
+# .github/workflows/ci.yaml runs each of these as a job, whatever has changed. It has a job of its own for test-pods.
 .PHONY: ci-jobs ci-full-jobs
 ci-jobs:
-	@echo check $(filter-out $(CHECKS),$(CI_STEPS))
+	@echo check $(filter-out $(CHECKS),$(ALL_CI_STEPS))
 ci-full-jobs:
 	@echo check $(filter-out $(CHECKS) test-pods,$(FULL_STEPS))
 
+$(GOLANGCI):
+	GO='$(GO)' hack/golangci-lint.sh $(GOLANGCI_VERSION) '$(CURDIR)/$@'
+
 # The version is in the file's name, so a new version is a new file. GOBIN is a folder of its own because go install
 # chooses the file's name; the rename comes last, so that a build that was stopped leaves no half file.
-$(GOLANGCI):
-	@echo "building golangci-lint $(GOLANGCI_VERSION), once; this takes some minutes"
-	@rm -rf '$@.tmp' && mkdir -p '$@.tmp'
-	GOBIN='$(CURDIR)/$@.tmp' GOOS= GOARCH= $(GO) install github.com/golangci/golangci-lint/v2/cmd/golangci-lint@$(GOLANGCI_VERSION)
-	@mv '$@.tmp/golangci-lint' '$@' && rmdir '$@.tmp'
-
-# Its judge of manifests comes along; there is no release of it.
+# krew's validator of manifests comes along, because there is no release of it.
 $(KREW):
 	@rm -rf '$@.tmp' && mkdir -p '$@.tmp'
 	GOBIN='$(CURDIR)/$@.tmp' GOOS= GOARCH= $(GO) install sigs.k8s.io/krew/cmd/krew@$(KREW_VERSION) sigs.k8s.io/krew/cmd/validate-krew-manifest@$(KREW_VERSION)

@@ -1,9 +1,8 @@
 #!/bin/sh
 # Runs the tests that ask for something, and no others. A build tag alone would only add them to those of make test.
 #
-#   hack/run-tests.sh TAG OTHER_TAGS go test FLAG...    the tests of the files that TAG adds to OTHER_TAGS
-#   hack/run-tests.sh race OTHER_TAGS go test FLAG...   the tests whose comment ends with the line //test:race
-#   hack/run-tests.sh race-all ...                      those too whose comment ends with //test:race-all
+#   hack/run-tests.sh TAG OTHER_TAGS go test FLAG...        the tests of the files that TAG adds to OTHER_TAGS
+#   hack/run-tests.sh //test:NAME TAGS go test FLAG...      the tests whose comment ends with the line //test:NAME
 set -euf
 [ $# -ge 4 ] || { echo "usage: $0 TAG OTHER_TAGS go test FLAG..." >&2; exit 2; }
 wanted=$1 other_tags=$2 go=$3
@@ -19,9 +18,9 @@ test_files() {
 }
 
 files=$(test_files "$other_tags")
-if [ "${wanted%-all}" = race ]; then
+if [ "${wanted#//test:}" != "$wanted" ]; then
 	tags=$other_tags
-	marker=//test:$wanted
+	marker=$wanted
 else
 	tags=$wanted,$other_tags
 	marker=
@@ -31,7 +30,7 @@ fi
 # Each line has a package and the name of a test.
 # shellcheck disable=SC2086 # Go files have no spaces in their names.
 tests=$(awk -F '[ (]' -v marker="$marker" '
-	/^func (Test|Fuzz|Example)/ && $2 != "TestMain" && (marker == "" || previous == marker || previous == "//test:race") {
+	/^func (Test|Fuzz|Example)/ && $2 != "TestMain" && (marker == "" || previous == marker) {
 		dir = FILENAME
 		sub("/[^/]*$", "", dir)
 		print dir, $2

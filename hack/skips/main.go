@@ -17,11 +17,10 @@ import (
 // isAccepted reports whether the output of a skipped test names something that the gate cannot have.
 func isAccepted(output string) bool {
 	accepted := []string{
-		"APL_CORE names no",            // The charts of apl-core are not a part of this repository.
-		"helmfile is not on the PATH",  // The gate does not install helmfile.
-		"reftable needs git 2.45",      // The gate takes the machine's git.
-		"the superuser",                // Some tests need the superuser, and some need another user.
-		"make test-all runs this test", // The race detector runs only the quick part.
+		"APL_CORE names no",           // The charts of apl-core are not a part of this repository.
+		"helmfile is not on the PATH", // The gate does not install helmfile.
+		"reftable needs git 2.45",     // The gate takes the machine's git.
+		"the superuser",               // Some tests need the superuser, and some need another user.
 	}
 	return slices.ContainsFunc(accepted, func(reason string) bool { return strings.Contains(output, reason) })
 }
