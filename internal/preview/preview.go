@@ -68,7 +68,7 @@ type Request struct {
 	Ignored func(path string) bool
 	// Worker is the executable that runs Kustomize and Jsonnet; see runner.New.
 	Worker string
-	// Workers holds processes of Worker that are running, and that the caller closes. If it is nil, Run has its own.
+	// Workers holds processes of Worker that are running, and that the caller closes. If it is nil, Run and Validate have their own.
 	Workers *runner.Tools
 	// Core is the clone of --helmfile, or nil.
 	Core settingschange.Core

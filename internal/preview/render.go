@@ -30,6 +30,8 @@ type Apps struct {
 	// repo and request are what the apps were found with. They are set only by FindApps.
 	repo    *source.Repo
 	request Request
+	// borrowsWorkers is true if Workers belongs to the caller, who closes it.
+	borrowsWorkers bool
 }
 
 // FindApps finds the apps of the work tree as Run does. The caller must call Close.
@@ -80,8 +82,12 @@ func (a *Apps) Preview(ctx context.Context, parent, commit string) (*result.Repo
 	return Run(ctx, sides, request)
 }
 
-// Close ends the processes that run Kustomize and Jsonnet.
-func (a *Apps) Close() { a.Workers.Close() }
+// Close ends the processes that run Kustomize and Jsonnet, unless they came with the request.
+func (a *Apps) Close() {
+	if !a.borrowsWorkers {
+		a.Workers.Close()
+	}
+}
 
 // ErrNoApps means that a repo has nothing to preview.
 var ErrNoApps = errors.New("has no Argo CD Application or ApplicationSet")

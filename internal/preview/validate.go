@@ -96,7 +96,10 @@ func Validate(ctx context.Context, repo *source.Repo, request Request, selection
 		isSelected[p.Name()] = selection.has(p, request.Apps, changedProjects)
 		return isSelected[p.Name()]
 	}
-	v := &Validation{Apps: &Apps{Workers: runner.New(request.Worker)}}
+	v := &Validation{Apps: &Apps{Workers: request.Workers, borrowsWorkers: request.Workers != nil}}
+	if !v.borrowsWorkers {
+		v.Workers = runner.New(request.Worker)
+	}
 	described := map[string]*description{}
 	request.described = func(run Request, found *assume.Map, pairs []*graph.Pair, descriptions []*description, definitions dryrun.Definitions) {
 		if v.Map != nil { // A second comparison is for an older Argo CD.

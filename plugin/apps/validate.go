@@ -25,6 +25,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/environments"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/runner"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -56,6 +57,8 @@ type validateOptions struct {
 	old []finding.Finding
 	// addOnFindings holds what the preview has found in a values repo, as about its add-ons. The result of the checks has it too.
 	addOnFindings []finding.Finding
+	// workers serves all passes of a run, so that each kustomization is built once. --staged checks the apps, and then the change.
+	workers *runner.Tools
 }
 
 // NewCmdValidate returns the command kubectl apl validate. It uses no cluster, and the network only with --fetch.
@@ -115,6 +118,8 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 	o.Streams.Busy(ctx, "validating")
 	cli.TuneGCForSmallHeap(o.Env)
 	cli.SilenceHelm()
+	o.workers = runner.New(o.Env.Executable)
+	defer o.workers.Close()
 	if o.isInArgoRepo(ctx, paths) {
 		return o.runInArgoRepo(ctx, paths)
 	}

@@ -72,6 +72,7 @@ func (o *validateOptions) checkApps(ctx context.Context, tree *repotree.Tree, se
 		return nil, err
 	}
 	defer p.repo.Close()
+	p.request.Workers = o.workers
 	o.known = p.request.Cluster
 	hasBase := p.repo.Commit != "" // Before the first commit, all apps are new.
 	onlyNew := o.staged || o.onlyNew

@@ -32,6 +32,7 @@ func (o *validateOptions) checkStagedChange(ctx context.Context, dir string, nam
 	if p.repo.Commit == "" || len(p.repo.Changed()) == 0 {
 		return nil
 	}
+	p.request.Workers = o.workers
 	p.request.LongNames = o.ArgoRoot != ""
 	previewed, err := options.checkChange(ctx, p)
 	if errors.Is(err, preview.ErrNoApps) {
