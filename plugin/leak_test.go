@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/txtar"
@@ -18,7 +17,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
-	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 
 // planting puts a secret into one kind of input. SECRET stands for it.
@@ -236,55 +234,6 @@ func commandsFor(p planting, typed string) []string {
 		"values shop CHARTS", "values shop --search login CHARTS",
 		"values shop --set smtp.host=relay CHARTS", "values shop --unset "+key+" CHARTS", "values shop --unset "+key,
 		"values shop --set "+key+"="+typed+" CHARTS", "values shop --set "+key+"="+typed+",fail=true CHARTS")
-}
-
-// searchOutputs runs a command in each format that it takes.
-func searchOutputs(t *testing.T, dir, command string, secrets []string) {
-	t.Helper()
-	args := strings.Fields(strings.ReplaceAll(command, "CHARTS", "--charts "+filepath.Join(dir, "core")))
-	formats := []string{""}
-	if args[0] != "render" { // It has only one.
-		formats = formatsOf(t, strings.Replace(args[0], "set", "why", 1)) // Only the subcommands of set have -o, with the same formats.
-	}
-	for _, format := range formats {
-		flags := []string{"--repo", dir}
-		if format != "" {
-			flags = append(flags, "-o", format)
-		}
-		code, out, errOut := runMain(t, slices.Concat(args, flags)...)
-		if code == plugin.ExitFailed && format == "wide" && out == "" {
-			t.Errorf("%s fails: %s", command, errOut)
-		}
-		shows := func(secret string) bool {
-			return holds(out+errOut, secret) || strings.Contains(out+errOut, strings.ToLower(secret))
-		}
-		if slices.ContainsFunc(secrets, shows) {
-			t.Errorf("%s -o %s shows one of %q:\n%s%s", command, format, secrets, out, errOut)
-			return
-		}
-	}
-}
-
-// knownFormats holds the results of formatsOf, by command.
-var knownFormats sync.Map
-
-// formatsOf returns the values of -o that the shell completes for a command.
-func formatsOf(t *testing.T, command string) (formats []string) {
-	t.Helper()
-	if known, ok := knownFormats.Load(command); ok {
-		return known.([]string)
-	}
-	_, out, _ := runMain(t, "__complete", command, "-o", "")
-	for line := range strings.Lines(out) {
-		if format := strings.Fields(line)[0]; !strings.ContainsAny(format, ":=") {
-			formats = append(formats, format)
-		}
-	}
-	if !slices.Contains(formats, "wide") {
-		t.Fatalf("%s has the formats %q", command, formats)
-	}
-	knownFormats.Store(command, formats)
-	return formats
 }
 
 // searchOverlay has secrets on the lines that an edit of a kustomization changes: a password, a value that a Secret has too, and
