@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/previewtest"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
@@ -31,6 +32,7 @@ func repoOf(t *testing.T, files map[string]string) *remoteRepo {
 //
 //test:seeds
 func TestCommandsAssumeTheSameApps(t *testing.T) {
+	part.LeaveToGate(t)
 	t.Parallel()
 	for _, seed := range drawnSeeds(t, 4*layoutKinds, layoutKinds) {
 		l := newHiddenLayout(seed)

@@ -19,6 +19,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/previewtest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
@@ -112,6 +113,7 @@ func storedSpec(t *testing.T, object map[string]any) string {
 //
 //test:seeds
 func TestDrawnPatches(t *testing.T) {
+	part.LeaveToGate(t)
 	t.Parallel()
 	const forms = 4
 	seeds := drawnSeeds(t, 48, 2*forms)

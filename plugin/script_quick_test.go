@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"io"
 	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -17,8 +16,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
-// quickScripts returns the scripts that make test runs: each that has a name of one word, and the shortest one for each
-// command that those leave out. Some commands need a cluster, and are in no script here.
+// quickScripts returns the scripts that make test runs: for each command that no script before has run, the shortest
+// one that runs it. Some commands need a cluster, and are in no script here.
 func quickScripts(t *testing.T, files []string) (quick []string) {
 	t.Helper()
 	texts := map[string]string{}
@@ -28,9 +27,6 @@ func quickScripts(t *testing.T, files []string) (quick []string) {
 			t.Fatal(err)
 		}
 		texts[file] = string(text)
-		if !strings.Contains(filepath.Base(file), "_") {
-			quick = append(quick, file)
-		}
 	}
 	byLength := slices.Clone(files)
 	slices.SortStableFunc(byLength, func(a, b string) int { return cmp.Compare(len(texts[a]), len(texts[b])) })

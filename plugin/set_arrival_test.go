@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 )
 
 // shopDeployment returns a Deployment with the given fields in its container.
@@ -41,6 +42,7 @@ func shopRepo(t *testing.T, container, values string, more map[string]string) *r
 
 // The first line of an edit says what git shows of its arrival, and diff --base has the same rule for its commit.
 func TestFirstLineOfAnEdit(t *testing.T) {
+	part.LeaveToGate(t)
 	t.Parallel()
 	type files = map[string]string
 	const (

@@ -21,6 +21,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 
@@ -51,6 +52,7 @@ func repeatedEdits() []repeatedEdit {
 //
 //test:seeds
 func TestSetLeavesOtherEnvironmentsAlone(t *testing.T) {
+	part.LeaveToGate(t)
 	t.Parallel()
 	type count struct{ tried, written int }
 	var ofOverlays, ofCharts, promotions count

@@ -17,6 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
@@ -97,6 +98,7 @@ func (r *remoteRepo) build(t *testing.T, dir string) manifest.Object {
 //
 //test:seeds
 func TestSetInGeneratedOverlays(t *testing.T) {
+	part.LeaveToGate(t)
 	t.Parallel()
 	const container = "spec.template.spec.containers[name=main]."
 	edits := []struct{ command, argument, field, want string }{
@@ -147,6 +149,7 @@ func TestSetInGeneratedOverlays(t *testing.T) {
 }
 
 func TestSetWithoutAChart(t *testing.T) {
+	part.LeaveToGate(t)
 	t.Parallel()
 	type files = map[string]string
 	const memory, image = "set resources deployment/web --limits=memory=3Gi --app prod", "set image deployment/web main=shop:v3 --app prod"

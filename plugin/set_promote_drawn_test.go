@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 
@@ -96,6 +97,7 @@ func tagsAllowedFor(target drawnContainer, staging []drawnContainer) []string {
 //
 //test:seeds
 func TestPromotionOfDrawnApps(t *testing.T) {
+	part.LeaveToGate(t)
 	t.Parallel()
 	seeds := drawnSeeds(t, 40, 5)
 	written := 0

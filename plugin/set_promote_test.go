@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/previewtest"
 )
 
@@ -37,6 +38,7 @@ func newRepoWithAuthor(t *testing.T, files map[string]string) (*remoteRepo, gitt
 }
 
 func TestPromote(t *testing.T) {
+	part.LeaveToGate(t)
 	t.Parallel()
 	type files = map[string]string
 	const (

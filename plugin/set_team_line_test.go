@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 
@@ -99,6 +100,7 @@ spec:
 //
 //test:seeds
 func TestTeamsLineStaysAlive(t *testing.T) {
+	part.LeaveToGate(t)
 	t.Parallel()
 	for _, seed := range drawnSeeds(t, 30, 6) {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {

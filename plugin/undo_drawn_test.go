@@ -13,6 +13,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 
@@ -138,6 +139,7 @@ var wayBack = regexp.MustCompile(`(?m)^Next .*: (?:kubectl apl|(git)) (.*(?:--wr
 //
 //test:seeds
 func TestWayBackOfDrawnHistories(t *testing.T) {
+	part.LeaveToGate(t)
 	t.Parallel()
 	for _, seed := range drawnSeeds(t, 24, 4) {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
@@ -14,6 +15,7 @@ import (
 // TestValidateLeaksNothing holds that no format shows a secret that a value file holds, in whatever it is found and whatever else is wrong with it
 // (case E11).
 func TestValidateLeaksNothing(t *testing.T) {
+	part.LeaveToGate(t)
 	t.Parallel()
 	const hidden = `Zq8-<plain>&"2024"`
 	quoted, err := json.Marshal(hidden)

@@ -7,9 +7,11 @@ import (
 	"testing/fstest"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 )
 
 func TestCheck(t *testing.T) {
+	part.LeaveToGate(t)
 	const helper = "//go:build unix\n\npackage a\n\nfunc helper() {}\n"
 	const caller = "package a\n\nfunc caller() { helper() }\n"
 	for name, tc := range map[string]struct {

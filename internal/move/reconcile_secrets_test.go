@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
@@ -14,6 +15,7 @@ func exception(path, rule string) string {
 }
 
 func TestExceptionCoversOneValue(t *testing.T) {
+	part.LeaveToGate(t)
 	const (
 		accepted = "{name: DB_PASSWORD, value: changeme}"
 		other    = "{name: DB_PASSWORD, value: warm-kettle-19}"

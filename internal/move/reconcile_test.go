@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/reconcile"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -19,6 +20,7 @@ import (
 func raw(text string) string { return "spec: {_rawValues: " + text + "}\n" }
 
 func TestRawValues(t *testing.T) {
+	part.LeaveToGate(t)
 	// console commits raw values, and operator writes spec.source.
 	console := func(s *site, text string) { s.commit(webSettings, raw(text)) }
 	operator := func(s *site, text string) { s.apps["web"].values = text }

@@ -7,9 +7,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/reconcile"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 )
 
 func TestOneBadFileHoldsOneApp(t *testing.T) {
+	part.LeaveToGate(t)
 	const (
 		link       = gitserver.Symlink + "gone"
 		unreadable = "blocked file-unreadable"

@@ -15,6 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/reconcile"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 )
 
 // deploymentChart is a chart without a schema. Its parameters are the keys for the selector, and the unit of memory.
@@ -69,6 +70,7 @@ func twoCharts(t *testing.T, first, second chartVersion) func() (*chart.Store, e
 }
 
 func TestUpdateIsCheckedByItsObjects(t *testing.T) {
+	part.LeaveToGate(t)
 	const (
 		refused = `{operationState: {phase: Failed, message: 'Deployment.apps "web" is invalid: spec.selector: field is immutable'}}`
 		gitDown = `{conditions: [{type: ComparisonError, message: failed to get git client}]}`

@@ -122,6 +122,7 @@ func uninterrupted(t *testing.T, what string) []any {
 
 // Wherever a run is killed, the same command completes it.
 func TestKilledAtEveryStep(t *testing.T) {
+	part.LeaveToGate(t)
 	for _, what := range []string{"go-git", "write", "hooks"} {
 		t.Run(what, func(t *testing.T) {
 			t.Parallel()
@@ -155,7 +156,10 @@ func TestKilledInHook(t *testing.T) {
 }
 
 // A full disk or an interrupt at any step changes nothing, unless it comes too late to stop the commit.
-func TestFailureAtEveryStep(t *testing.T) { bothWays(t, testFailureAtEveryStep) }
+func TestFailureAtEveryStep(t *testing.T) {
+	part.LeaveToGate(t)
+	bothWays(t, testFailureAtEveryStep)
+}
 
 func testFailureAtEveryStep(t *testing.T, way Option) {
 	t.Parallel()

@@ -46,6 +46,7 @@ func wantStall(t *testing.T, reason string, call func(context.Context) error) {
 }
 
 func TestSilentServerStalls(t *testing.T) {
+	part.LeaveToGate(t)
 	t.Parallel()
 	for name, test := range map[string]struct {
 		protocol string
