@@ -35,16 +35,14 @@ func (p *processPool) putBack(process *sharedProcess) {
 	p.idle = append(p.idle, process)
 }
 
-// withPool runs the tests, and then stops the processes of the pool.
-type withPool struct{ tests *testing.M }
-
-// Run returns the exit code of the tests.
-func (w withPool) Run() int {
-	code := w.tests.Run()
-	for _, process := range pool.idle {
+// stopIdle ends the processes that no test is using. The others end when the program of the tests does.
+func (p *processPool) stopIdle() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, process := range p.idle {
 		process.stop()
 	}
-	return code
+	p.idle = nil
 }
 
 // quietEnv is an environment in which git has no settings of whoever runs the tests.
@@ -69,6 +67,9 @@ func runInPool(t testing.TB, command sharedCommand) (code int, out, errOut strin
 		t.Fatal(err)
 	}
 	command.Dir = dir
+	if testing.CoverMode() != "" { // A process writes its coverage data when it ends, and go test reads that after the last test.
+		t.Cleanup(pool.stopIdle)
+	}
 	process := pool.take()
 	defer pool.putBack(process)
 	result, err := process.run(append(os.Environ(), "GORACE="+raceOptions), command)

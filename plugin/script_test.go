@@ -81,7 +81,7 @@ func TestMain(m *testing.M) {
 		}
 		kubectl()
 	}
-	testscript.Main(withPool{m}, map[string]func(){"kubectl": withPlugin, "kubectl-apl": apl, "kubectl_complete-apl": apl, sharedProgram: serveCommands})
+	testscript.Main(m, map[string]func(){"kubectl": withPlugin, "kubectl-apl": apl, "kubectl_complete-apl": apl, sharedProgram: serveCommands})
 }
 
 // runPlugin runs a command on the streams and in the environment of this process, and returns its exit code.
