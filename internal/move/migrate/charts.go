@@ -17,22 +17,19 @@ const (
 	ruleChartNote        = "chart-offline"
 )
 
-// foundChart is the cached result of locating and loading a chart source.
-type foundChart struct {
-	located *chart.Located
-	loaded  *chart.Chart
-	err     error
+// locate finds a source's chart, once for all apps that share it.
+func (p *planner) locate(ctx context.Context, source chart.Source) (*chart.Located, error) {
+	return p.locatedCharts.Try(source, func() (*chart.Located, error) { return p.in.Charts.Locate(ctx, source) })
 }
 
-// locate finds a source's chart, and caches the result.
-func (p *planner) locate(ctx context.Context, source chart.Source) *foundChart {
-	if found, ok := p.charts[source]; ok {
-		return found
+// load loads a source's chart, once for all apps that share it.
+func (p *planner) load(ctx context.Context, source chart.Source) (*chart.Located, *chart.Chart, error) {
+	located, err := p.locate(ctx, source)
+	if err != nil {
+		return nil, nil, err
 	}
-	found := &foundChart{}
-	found.located, found.err = p.in.Charts.Locate(ctx, source)
-	p.charts[source] = found
-	return found
+	loaded, err := p.loadedCharts.Try(source, func() (*chart.Chart, error) { return located.LoadFor(p.helm) })
+	return located, loaded, err
 }
 
 // findChart blocks an app whose chart is missing from the local charts folder, even if the chart is not needed. It
@@ -42,12 +39,12 @@ func (d *decision) findChart(ctx context.Context) {
 	if d.in.Charts == nil || err != nil || !d.in.Charts.Local(live.ChartSource(source)) {
 		return
 	}
-	found := d.locate(ctx, live.ChartSource(source))
-	if found.err != nil {
-		d.blockOnChart(found.err, true)
+	located, err := d.locate(ctx, live.ChartSource(source))
+	if err != nil {
+		d.blockOnChart(err, true)
 		return
 	}
-	d.checkOverrides(found.located)
+	d.checkOverrides(located)
 }
 
 // blockOnChart blocks the app because of a chart error. Set local to true if the chart was expected in --charts.
@@ -77,8 +74,8 @@ func (d *decision) chartUnavailable(ctx context.Context) string {
 	if err != nil {
 		return "" // the app is already blocked
 	}
-	if found := d.locate(ctx, live.ChartSource(source)); errors.Is(found.err, chart.ErrOffline) {
-		return found.err.Error()
+	if _, err := d.locate(ctx, live.ChartSource(source)); errors.Is(err, chart.ErrOffline) {
+		return err.Error()
 	}
 	return ""
 }
@@ -93,28 +90,28 @@ func (d *decision) chart(ctx context.Context) *chart.Chart {
 		d.block(ruleNoChart, "cannot check for changes without the chart", "pass --charts DIR")
 		return nil
 	}
-	found := d.locate(ctx, live.ChartSource(source))
-	if found.err == nil && found.loaded == nil {
-		found.loaded, found.err = found.located.LoadFor(d.helm)
-	}
+	located, loaded, err := d.load(ctx, live.ChartSource(source))
 	switch {
-	case found.err == nil:
+	case err == nil:
 	case d.blockedBy(ruleNoChart), d.blockedBy(ruleChartUnreachable), d.blockedBy(ruleChartUnreadable):
 		return nil // findChart has already reported the error
 	default:
-		d.blockOnChart(found.err, d.in.Charts.Local(live.ChartSource(source)))
+		d.blockOnChart(err, d.in.Charts.Local(live.ChartSource(source)))
 		return nil
 	}
-	d.warnChartNote(found.located)
-	d.checkOverrides(found.located)
-	d.loaded = found.loaded
-	return found.loaded
+	d.warnChartNote(located)
+	d.checkOverrides(located)
+	d.loaded = loaded
+	return loaded
 }
 
-// chartIfFound is like chart, but returns nil for a chart that cannot be had, and does not block the app for that.
+// chartIfFound is like chart, but returns nil for a chart that is not available, and does not block the app for that.
 func (d *decision) chartIfFound(ctx context.Context) *chart.Chart {
 	source, err := d.source.ChartSource()
-	if d.in.Charts == nil || err != nil || d.locate(ctx, live.ChartSource(source)).err != nil {
+	if d.in.Charts == nil || err != nil {
+		return nil
+	}
+	if _, err := d.locate(ctx, live.ChartSource(source)); err != nil {
 		return nil
 	}
 	return d.chart(ctx)

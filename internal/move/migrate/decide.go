@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/release"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
@@ -21,6 +22,27 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
+
+// planApps plans the Applications on all cores, and returns the decisions in the order of the input.
+func (p *planner) planApps(ctx context.Context) ([]*decision, error) {
+	planning, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
+	decisions := make([]*decision, len(p.in.Applications))
+	err := concurrent.EachReporting(planning, p.options.Progress, "planning", p.in.Applications, func(i int, a *argocd.Application) {
+		decided, err := p.planApp(planning, a)
+		if err != nil {
+			stop(err)
+		}
+		decisions[i] = decided
+	})
+	switch {
+	case ctx.Err() != nil:
+		return nil, fmt.Errorf("plan: %w", ctx.Err())
+	case err != nil:
+		return nil, context.Cause(planning)
+	}
+	return decisions, nil
+}
 
 // planApp plans the migration of one Application. It returns an error only if the repo or the cluster cannot be read.
 func (p *planner) planApp(ctx context.Context, a *argocd.Application) (*decision, error) {

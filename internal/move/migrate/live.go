@@ -55,8 +55,7 @@ func (o cachedCharts) Local(source chart.Source) bool { return o.in.Charts.Local
 
 // Locate implements live.Charts.
 func (o cachedCharts) Locate(ctx context.Context, source chart.Source) (*chart.Located, error) {
-	found := o.locate(ctx, source)
-	return found.located, found.err
+	return o.locate(ctx, source)
 }
 
 // Repo implements live.Charts.

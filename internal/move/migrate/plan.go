@@ -3,12 +3,12 @@ package migrate
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/live"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/preflight"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
@@ -105,7 +105,7 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	if options.Verify == VerifyManifests && in.Capabilities == nil {
 		return nil, ErrNoKubernetes
 	}
-	p := &planner{in: in, options: options, detector: secret.New(), charts: map[chart.Source]*foundChart{}}
+	p := &planner{in: lockRepo(in), options: options, detector: secret.New()}
 	p.applied, _ = in.Managed.(*applied.Platform)
 	p.helm = cmp.Or(in.Config, &config.Config{}).Helm
 	var err error
@@ -130,17 +130,9 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 			return nil, err
 		}
 	}
-	var decisions []*decision
-	for i, a := range in.Applications {
-		if err := ctx.Err(); err != nil {
-			return nil, fmt.Errorf("plan: %w", err)
-		}
-		p.progress("planning", i+1, len(in.Applications))
-		decided, err := p.planApp(ctx, a)
-		if err != nil {
-			return nil, err
-		}
-		decisions = append(decisions, decided)
+	decisions, err := p.planApps(ctx)
+	if err != nil {
+		return nil, err
 	}
 	if err := p.prove(ctx, decisions); err != nil {
 		return nil, err
@@ -188,7 +180,9 @@ type planner struct {
 	platform string      // the version in env/settings/otomi.yaml
 	settings string      // the digest of the settings
 	detector *secret.Detector
-	charts   map[chart.Source]*foundChart
+
+	locatedCharts concurrent.Cache[chart.Source, *chart.Located]
+	loadedCharts  concurrent.Cache[chart.Source, *chart.Chart]
 
 	scanner *scan.Scanner
 
