@@ -61,7 +61,7 @@ func (d *decision) scanRendered(ctx context.Context, custom *values.Document, ab
 	}
 	loaded := d.chartIfFound(ctx)
 	if loaded == nil {
-		leaks = leaks.OnlyBare()
+		leaks = leaks.WithoutChart()
 	} else {
 		leaks = leaks.Confirm(ctx, files, helmtemplate.Input{Chart: loaded, Rendering: d.rendering(files.User())})
 	}

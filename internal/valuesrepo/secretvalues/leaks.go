@@ -88,17 +88,16 @@ func MayLeak(detector *secret.Detector, a inventory.App, inGit InGit) Leaks {
 	}
 }
 
-// OnlyBare narrows the result of MayLeak without a chart: to the values that are one token and nothing else, as an API key is. A URL
-// or a script often has a part that looks generated. So do a duration, such as 8760h0m0s, and a checksum.
-func (l Leaks) OnlyBare() Leaks {
-	isBare := func(v marker.Value) bool {
+// WithoutChart narrows the result of MayLeak if no chart can tell which values reach a Secret. It leaves out only those that are
+// known to be none: a duration, such as 8760h0m0s, and a checksum.
+func (l Leaks) WithoutChart() Leaks {
+	mayBeSecret := func(v marker.Value) bool {
 		_, err := time.ParseDuration(v.Text())
 		isDuration := err == nil
 		isChecksum := strings.Contains(v.Path[len(v.Path)-1].Key, "checksum")
-		isOneToken := !v.IsKey && slices.Contains(tokensOf(v.Text()), v.Text())
-		return isOneToken && !isDuration && !isChecksum
+		return !isDuration && !isChecksum
 	}
-	return Leaks{Managed: group.Where(l.Managed, isBare), Custom: group.Where(l.Custom, isBare)}
+	return Leaks{Managed: group.Where(l.Managed, mayBeSecret), Custom: group.Where(l.Custom, mayBeSecret)}
 }
 
 // Confirm narrows the result of MayLeak to the values that reach a Secret. If the release does not render, all of them stay.
