@@ -60,21 +60,25 @@ func definitionsIn(texts []manifest.Text) (definitions []manifest.Text) {
 	return definitions
 }
 
-// addBrokenReferences finds the references whose targets the change takes away, and the new ones to a key that the app's own object
-// lacks. A name that the app has never provided counts as served from elsewhere.
+// addBrokenReferences finds the references whose targets the change takes away, and the new ones that the app does not serve.
 func (s *syncing) addBrokenReferences(out *Assessment, applied []Edit) {
 	offers := sync.OnceValue(func() []references.Offer { return offersOf(applied) })
+	earlierOffers := sync.OnceValue(func() []references.Offer { return earlierOffersOf(out.Edits) })
+	hasWorked := func(old references.Reference) bool { return old.IsServedBy(earlierOffers()) }
 	for _, e := range applied {
 		if e.Change == "" && len(out.Losses) == 0 {
 			continue
 		}
-		earlier := references.From(e.PlacedBefore())
+		earlier, later := references.From(e.PlacedBefore()), references.From(e.Placed())
 		var reasons []string
-		for _, r := range references.From(e.Placed()) {
+		for _, r := range later {
 			lost := slices.IndexFunc(out.Losses, func(l Loss) bool { return l.Serves(r) })
 			isLost := lost >= 0 && !r.OnlyIfEdited
-			isNew := !slices.ContainsFunc(earlier, r.Same)
-			isBroken := isLost || (isNew && r.LacksKey(e.ID, offers()))
+			isBroken := isLost
+			if !slices.ContainsFunc(earlier, r.Same) {
+				replacesWorking := slices.ContainsFunc(r.Replaces(earlier, later), hasWorked)
+				isBroken = isLost || r.LacksKey(e.ID, offers()) || (replacesWorking && s.pointsIntoApp(r, offers()))
+			}
 			if !isBroken || r.IsServedBy(offers()) || s.mayBeServedElsewhere(r, applied) {
 				continue
 			}
@@ -88,6 +92,31 @@ func (s *syncing) addBrokenReferences(out *Assessment, applied []Edit) {
 			}
 		}
 	}
+}
+
+// pointsIntoApp reports whether the app itself is meant to serve a reference that has replaced one to its own object. That is so
+// for a selector, for a port or a key of an object that the app has, and for a workload or a Service that no other file of the
+// repo names. Any other name, such as that of a Secret, is often provided from outside git.
+func (s *syncing) pointsIntoApp(r references.Reference, offers []references.Offer) bool {
+	switch {
+	case r.NeedsPermit(), r.MayNameOtherKind():
+		return false
+	case r.Selector != nil, r.Holder(offers) != nil:
+		return true
+	case r.Namespace != s.After.Namespace, s.Repo == nil, s.After.App == nil:
+		return false
+	}
+	isWorkload := workload.Is(manifest.ID{Group: "apps", Kind: r.Kind})
+	return (isWorkload || r.Kind == references.Service) && !s.Repo.Mentions(r.Name, s.After.App)
+}
+
+func earlierOffersOf(edits []Edit) (offers []references.Offer) {
+	for _, e := range edits {
+		if e.Before.Tree != nil {
+			offers = append(offers, references.Offers(e.PlacedBefore())...)
+		}
+	}
+	return offers
 }
 
 func offersOf(edits []Edit) (offers []references.Offer) {

@@ -51,6 +51,17 @@ func (r Reference) Same(other Reference) bool {
 	return r.Target == other.Target && needsSame && maps.EqualFunc(r.Selector, other.Selector, values.Equal)
 }
 
+// Replaces returns the references of an object's earlier version whose field the new reference r has taken. The arguments hold
+// all references of the two versions.
+func (r Reference) Replaces(before, after []Reference) (replaced []Reference) {
+	for _, old := range before {
+		if old.Slot == r.Slot && !slices.ContainsFunc(after, old.Same) {
+			replaced = append(replaced, old)
+		}
+	}
+	return replaced
+}
+
 // InAnyNamespace reports whether the namespace of the target is unknown, so that an object in any namespace counts.
 func (r Reference) InAnyNamespace() bool { return r.IsAtProxy && r.Namespace == "" }
 

@@ -105,10 +105,7 @@ func (x *index) newReferences(ctx context.Context, p *graph.Pair) (problems []Pr
 			if x.namesOtherKind(ctx, p, r, alike) {
 				continue
 			}
-			replacesWorking := slices.ContainsFunc(before, func(old references.Reference) bool {
-				if old.Slot != r.Slot || slices.ContainsFunc(after, old.Same) {
-					return false
-				}
+			replacesWorking := slices.ContainsFunc(r.Replaces(before, after), func(old references.Reference) bool {
 				_, worked := x.resolves(ctx, p, x.Apps.Base, old)
 				return worked
 			})
