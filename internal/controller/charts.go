@@ -11,7 +11,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -81,7 +80,7 @@ func checkRepositories(file string) error {
 
 // withChartAdvice replaces the plugin's next step for a chart that cannot be reached, whose flag the controller lacks.
 func withChartAdvice(f finding.Finding) finding.Finding {
-	if f.Next == move.NextForChart(chart.ErrUnreachable) {
+	if f.Chart == finding.ChartUnreachable {
 		f.Next = "check the network; a login goes in controller.chartSecret of the chart, a CA in controller.caCertificates, a proxy in controller.extraEnv"
 	}
 	return f

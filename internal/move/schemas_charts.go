@@ -2,6 +2,7 @@ package move
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/live"
@@ -72,7 +73,11 @@ func (p *publication) readCharts(ctx context.Context, charts *ChartCache, wanted
 		if err != nil {
 			p.kept = append(p.kept, key)
 			for _, name := range w.apps {
-				p.add(finding.Error, ruleChartMissing, name, err.Error(), NextForChart(err))
+				missing := finding.Finding{Rule: ruleChartMissing, Severity: finding.Error, App: name, Message: err.Error(), Next: NextForChart(err)}
+				if errors.Is(err, chart.ErrUnreachable) {
+					missing.Chart = finding.ChartUnreachable
+				}
+				p.Findings = append(p.Findings, missing)
 			}
 			continue
 		}

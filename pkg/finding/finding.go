@@ -41,7 +41,19 @@ type Finding struct {
 	Remark string `json:"-"`
 	// Secret is zero unless the finding is about a secret.
 	Secret Secret `json:"-"`
+	// Chart is zero unless the finding says that a check lacks a chart.
+	Chart MissingChart `json:"-"`
 }
+
+// MissingChart tells why a chart is missing, so that each program can give its own advice.
+type MissingChart int
+
+const (
+	// ChartUnavailable means that the chart is not on this machine. The command has not downloaded it, or has failed to.
+	ChartUnavailable MissingChart = iota + 1
+	// ChartUnreachable means that the chart's host does not answer.
+	ChartUnreachable
+)
 
 // WithRemark returns the finding with a remark in parentheses at the end of its message, in place of an earlier one. The empty
 // remark only removes that.

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check"
-	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
@@ -42,7 +41,7 @@ func (o *validateOptions) checkStagedChange(ctx context.Context, dir string, nam
 		return err
 	}
 	countCompared(checked, previewed)
-	stopping := slices.DeleteFunc(previewed.Stopping(), func(f finding.Finding) bool { return f.Next == decision.RunWithFetch })
+	stopping := slices.DeleteFunc(previewed.Stopping(), func(f finding.Finding) bool { return f.Chart == finding.ChartUnavailable })
 	settings := view.SettingsToAccept(previewed, stopping)
 	for _, f := range stopping {
 		if f.Severity == finding.Warning {

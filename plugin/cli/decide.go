@@ -138,7 +138,7 @@ func (c *Command) Consent(d decision.Decision) string { return d.Consent("--yes"
 // stepFor returns the next step for the cause of a refusal. For a missing chart, it names the flag that has kept it from being loaded.
 func (c *Command) stepFor(cause finding.Finding) finding.Advice {
 	switch {
-	case cause.Rule != decision.RuleUnchecked || cause.Next != decision.RunWithFetch:
+	case cause.Chart != finding.ChartUnavailable:
 		return cause.Next
 	case c.Has("skip-charts"):
 		return "run the same command without --skip-charts"

@@ -15,9 +15,6 @@ import (
 // RuleUnchecked is the rule for an app whose objects could not be checked.
 const RuleUnchecked = "objects-unchecked"
 
-// RunWithFetch is the next step of RuleUnchecked for a missing chart. A command replaces it if another flag has kept the chart away.
-const RunWithFetch finding.Advice = "run the same command with --fetch"
-
 // LossFlag is the name of the only flag that accepts a loss of data.
 const LossFlag = "accept-data-loss"
 

@@ -88,7 +88,8 @@ func (a App) unchecked() []finding.Finding {
 	case a.Untouched, a.IsBystander, a.IsBesideKnownApps, a.IsIgnored, a.Result == Removed:
 		return nil
 	case a.Cause == CauseUnavailable:
-		f.Next = decision.RunWithFetch
+		f.Chart = finding.ChartUnavailable
+		f.Next = "run the same command with --fetch"
 	case a.NeverRenders && a.Guess != "":
 		f.Next = finding.Prose("pass its Application with -f, or commit that; " + IgnoreAdvice(a.Guess))
 	case a.NeverRenders && a.Assumptions != nil:

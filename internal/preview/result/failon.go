@@ -72,7 +72,7 @@ func (f FailOn) Found(r *Report) []string {
 		switch {
 		case cause.Rule == RuleFailed:
 			stopping = append(stopping, NewlyFailed)
-		case cause.Rule == decision.RuleUnchecked && cause.Next == decision.RunWithFetch && present[Unavailable]:
+		case cause.Chart == finding.ChartUnavailable && present[Unavailable]:
 			stopping = append(stopping, Unavailable)
 		default:
 			stopping = append(stopping, cause.Rule)
