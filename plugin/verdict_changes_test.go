@@ -184,6 +184,9 @@ func objectChanges() []objectChange {
 		edit("missing-key", clientSide, breaks, with(aConfigMap, "name: a", "name: keys")+", "+aDeployment,
 			"env: []", "env: [{name: A, valueFrom: {configMapKeyRef: {name: keys, key: b}}}]"),
 
+		edit("printed-map", clientSide, idle, aConfigMap, "level: info", "level: 'map[kind:a]'"),
+		edit("service-without-pods", clientSide, breaks, aDeployment+", "+with(aService, "spec: {ports", "spec: {selector: {app: a}, ports"),
+			"selector: {app: a}", "selector: {app: b}"),
 		remove("pruned-workload", syncs, aDeployment),
 		remove("pruned-claim", losesData, aClaim),
 		remove("protected-claim", syncs, with(aClaim, noteAnnotation, "argocd.argoproj.io/sync-options: Prune=false")),

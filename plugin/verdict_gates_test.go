@@ -19,7 +19,7 @@ import (
 // rulesWithOtherTests names the test of each rule that stops a write, and that no change of objects alone can bring.
 var rulesWithOtherTests = map[string]string{
 	"TestEachClass":                "objects-unchecked",
-	"the scripts values_set*":      "unknown-key override-go-map custom-without-effect key-without-effect change-overridden null-dropped",
+	"the scripts values_set*":      "unknown-key value-emptied custom-without-effect key-without-effect change-overridden null-dropped",
 	"the scripts diff_base*":       "entry-unmatched variable-order password-random chart-key-gone rolling-sync-stalls signature-required",
 	"the scripts of chart":         "upgrade-breaking adopt-unproven adopt-objects adopt-prunes",
 	"the scripts of their command": "undo-overwrites apply-overwrites root-app-stalls root-app-failing remove-data object-pruned object-immutable",

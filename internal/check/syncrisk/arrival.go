@@ -43,7 +43,7 @@ func (s *syncing) arrivalNotes(edits []Edit) (notes []Note) {
 		if e.Change == manifest.Changed && len(e.differences) > 0 {
 			notes = slices.Concat(notes, s.autoscaledReplicas(e), staleDigests(e), s.unreadVariables(e, edits))
 		}
-		notes = append(notes, s.newExponents(e)...)
+		notes = slices.Concat(notes, s.newExponents(e), s.newPrintedMaps(e), s.newEmptyValues(e))
 	}
 	return notes
 }

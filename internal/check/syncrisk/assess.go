@@ -154,6 +154,8 @@ type syncing struct {
 	pruning                 *Pruning
 	// levels and earlierLevels return those that the app itself sets on each side.
 	levels, earlierLevels func() map[string]podsecurity.Level
+	// lostValues returns the result of findLostValues.
+	lostValues func() []string
 	// before and after are set once the edits are found.
 	before, after index
 }
@@ -163,6 +165,7 @@ func (j Judge) start(c Change) *syncing {
 	return &syncing{
 		Judge: j, Change: c, options: j.optionsOf(c.After.App), earlierOptions: j.optionsOf(c.Before.App), policy: c.After.policy(),
 		ignored: findIgnoring(c), pruning: NewPruning(c, j.ArgoCD), levels: sync.OnceValue(c.After.Levels), earlierLevels: sync.OnceValue(c.Before.Levels),
+		lostValues: sync.OnceValue(func() []string { return findLostValues(c) }),
 	}
 }
 

@@ -84,7 +84,9 @@ type EditResult struct {
 	lowerFile string
 	// writtenKeys holds the keys that the edit writes to the user's values.
 	writtenKeys []values.Path
-	// readBySet holds those of them that have an effect even if the chart does not read them.
+	// removedKeys holds the keys that it takes out of the app's values.
+	removedKeys []values.Path
+	// readBySet holds those written keys that have an effect even if the chart does not read them.
 	readBySet []values.Path
 	clauses   []valuesedit.Clause
 	// isValid is true if the edit has passed the checks of its values. Only then are its objects judged.
@@ -153,7 +155,7 @@ func edit(ctx context.Context, before App, request EditRequest, place placer) (*
 	edited := &EditResult{
 		Choices: describeChoices(before, after, applied.Choices), Sets: request.Sets() || len(applied.Set) > 0, Notes: placed.notes,
 		NoPlace: unplaced.describe(after, hidden), before: before, After: after, files: placed.files, Hidden: hidden,
-		writtenKeys: applied.Set, readBySet: placed.readBySet, clauses: applied.Clauses, Chosen: applied.Choices,
+		writtenKeys: applied.Set, removedKeys: applied.Removed, readBySet: placed.readBySet, clauses: applied.Clauses, Chosen: applied.Choices,
 	}
 	overrides := placed.overrides // A later use of placed would keep the parsed file in memory while check parses it again.
 	if err := edited.check(ctx, request.Request, applied); err != nil {

@@ -29,7 +29,6 @@ func TestEditChecksValues(t *testing.T) {
 		"a key that only a template has is known":    {request: setting("banner=hi")},
 		"a key with dots is not split":               {request: setting("app.ini.mode=fast"), want: []string{"error override-dotted-key app.ini.mode"}, unknown: []string{"app"}},
 		"its escaped form passes":                    {request: setting(`app\.ini.mode=fast`)},
-		"a map in place of a plain value is printed": {request: setting("banner.text=hi"), want: []string{"warning override-go-map banner.text"}},
 		"a null that reaches an object is a warning": {lower: "extras: {a: 1}", request: setting("extras.a=null"), want: []string{"warning override-null extras.a"}},
 		"a null that removes a default is none":      {request: setting("metrics.path=null")},
 	} {

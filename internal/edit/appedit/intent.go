@@ -2,10 +2,7 @@ package appedit
 
 import (
 	"context"
-	"fmt"
 	"maps"
-	"math"
-	"regexp"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
@@ -15,14 +12,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 const (
 	ruleNull   = "override-null"
 	ruleDotted = "override-dotted-key"
-	ruleGoMap  = "override-go-map"
 )
 
 // maxTried limits the keys of one edit for which the app is rendered again.
@@ -44,7 +39,7 @@ func checkIntent(ctx context.Context, before, after App, applied *valuesedit.Edi
 	parsed := &helmengine.Parsed{} // Both sides share the parsed templates.
 	i.before.Engine.Parsed = parsed
 	i.after.Engine.Parsed = parsed
-	return slices.Concat(i.keptNulls(ctx), i.neededKeys(ctx, applied.Removed), i.newMaps(ctx))
+	return slices.Concat(i.keptNulls(ctx), i.splitKeys())
 }
 
 // leavesAt returns the leaves that the user's values have at or below some keys.
@@ -102,56 +97,4 @@ func (i *intent) keptNulls(ctx context.Context) (found []finding.Finding) {
 		}
 	}
 	return found
-}
-
-// neededKeys returns an error finding if the edit removes keys, and a template then writes an empty value into an object.
-func (i *intent) neededKeys(ctx context.Context, removed []values.Path) []finding.Finding {
-	if len(removed) == 0 {
-		return nil
-	}
-	kind, field := firstEmptiedField(changedObjects(ctx, i.before, i.after))
-	if field == nil {
-		return nil
-	}
-	message := "the chart needs the key: without it, a " + kind + " has an empty value at " + overridestate.ShownKey(i.app.Detector, field).String()
-	refusal := FindingAt(i.app, removed[0], ruleNull, finding.Error, message, "give it another value with --set")
-	if len(removed) > 1 {
-		refusal.Path = ""
-		refusal.Next = "remove one key at a time, to find it; " + refusal.Next
-	}
-	return []finding.Finding{refusal}
-}
-
-// firstEmptiedField returns the first field that a change of objects leaves empty, and the kind of its object. The field is nil if there is none.
-func firstEmptiedField(old, now map[manifest.ID]manifest.Object) (kind string, field values.Path) {
-	for _, id := range slices.SortedFunc(maps.Keys(now), syncrisk.CompareIDs) {
-		for _, changed := range values.Differences(old[id].Tree, now[id].Tree, math.MaxInt) {
-			if losesValue(values.At(old[id].Tree, changed), values.At(now[id].Tree, changed)) {
-				return id.Kind, changed
-			}
-		}
-	}
-	return "", nil
-}
-
-// emptySetting matches a line that gives a name no value, such as --limit= or "limit": "".
-var emptySetting = regexp.MustCompile(`[:=] *(""|''|null|<nil>)?,?$`)
-
-// losesValue reports whether a scalar field has lost its value. That is so if the new value is null or "", or if it gains a
-// line without a value, such as "limit:".
-func losesValue(before, after any) bool {
-	switch before.(type) {
-	case nil, treediff.Absent, map[string]any, []any:
-		return false // A null in place of these is the same as no field.
-	}
-	if after == nil || after == "" {
-		return true
-	}
-	text, _ := after.(string)
-	oldLines := treediff.SplitLines(fmt.Sprint(before))
-	return slices.ContainsFunc(treediff.SplitLines(text), func(line string) bool {
-		// A line such as "limit:" may have had a comma before. It was without a value then too.
-		isOld := slices.Contains(oldLines, line) || slices.Contains(oldLines, line+",")
-		return emptySetting.MatchString(line) && !isOld
-	})
 }

@@ -171,8 +171,24 @@ func (e *Edits) refuseFailures(allowImmutable bool) {
 	}
 	for i, entry := range e.Effect.Apps {
 		blamed := cmp.Or(editOf[&e.Effect.Apps[i]], valid[0]) // The first takes the blame for an app that was not edited.
-		blamed.add(slices.Concat(failedRender(blamed.After, entry), refusals(blamed.After, entry, allowImmutable)))
+		blamed.add(slices.Concat(failedRender(blamed.After, entry), refusals(blamed.After, entry, allowImmutable), blamed.neededKeys(entry)))
 	}
+}
+
+// neededKeys returns an error finding if the edit removes keys by name, and the preview shows in entry that a template then writes
+// an empty value. Whoever removes a key wants its field to go, so no consent helps.
+func (e *EditResult) neededKeys(entry result.App) []finding.Finding {
+	i := slices.IndexFunc(entry.Findings, func(f finding.Finding) bool { return f.Rule == syncrisk.RuleEmptied })
+	if i < 0 || len(e.removedKeys) == 0 || isLowered(e.After.Config, syncrisk.RuleEmptied) {
+		return nil
+	}
+	message := "the chart needs the key: without it, an object has an empty value at " + entry.Findings[i].Path
+	refusal := FindingAt(e.After, e.removedKeys[0], ruleNull, finding.Error, message, "give it another value with --set")
+	if len(e.removedKeys) > 1 {
+		refusal.Path = ""
+		refusal.Next = "remove one key at a time, to find it; " + refusal.Next
+	}
+	return []finding.Finding{refusal}
 }
 
 // failedRender returns the render errors in entry, if the app rendered before the edit. a is the edited app.

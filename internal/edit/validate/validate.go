@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/baseline"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
@@ -81,16 +82,34 @@ type checkedApp struct {
 func Run(ctx context.Context, sides *source.Repo, request Input) (*Result, error) {
 	change := changeOf(sides, request)
 	validation, err := validateWorkTree(ctx, sides, change, request)
-	if err != nil || !request.OnlyNew || sides.Commit == "" {
+	if err != nil || sides.Commit == "" {
 		return validation, err
+	}
+	inBase := func(apps []string) []finding.Finding { return findingsOfBase(ctx, sides, change, request, apps) }
+	if !request.OnlyNew {
+		raiseNewMaps(validation, change, request, inBase)
+		return validation, ctx.Err()
 	}
 	// A finding without an app is about the change itself: a secret that it adds to a manifest, or a changed file that no app reads.
 	ofChange := group.Where(validation.Findings, func(f finding.Finding) bool { return f.App == "" })
 	ofApps := group.Where(validation.Findings, func(f finding.Finding) bool { return f.App != "" })
-	added, old := change.Split(ofApps, func(apps []string) []finding.Finding { return findingsOfBase(ctx, sides, change, request, apps) })
+	added, old := change.Split(ofApps, inBase)
 	validation.Findings = slices.Concat(ofChange, added)
 	validation.Old = old
 	return validation, ctx.Err()
+}
+
+// raiseNewMaps turns the warning for a map that a template prints as text into an error, if a change brings it. With OnlyNew, the hook
+// and the CI check get that finding from the preview of the change, where it can be accepted.
+func raiseNewMaps(validation *Result, change *baseline.Change, request Input, inBase func(apps []string) []finding.Finding) {
+	isMap := func(f finding.Finding) bool { return f.Rule == syncrisk.RuleGoMap }
+	hasOwnSeverity := config.SeveritiesOf(request.Config)[syncrisk.RuleGoMap] != ""
+	if !request.OnlyChanged || hasOwnSeverity || !slices.ContainsFunc(validation.Findings, isMap) {
+		return
+	}
+	added, old := change.Split(group.Where(validation.Findings, isMap), inBase)
+	added = config.Severities{syncrisk.RuleGoMap: finding.Error}.Apply(added)
+	validation.Findings = slices.Concat(slices.DeleteFunc(validation.Findings, isMap), added, old)
 }
 
 func changeOf(sides *source.Repo, request Input) *baseline.Change {

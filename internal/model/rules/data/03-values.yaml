@@ -204,9 +204,20 @@ rules:
   class: futile
   meaning: a template prints a new map as text
   cause: The template expects a plain value, so the object gets Go's form of the map, such as `map[level:debug]`.
-  fix: If the key has dots, write each as `\.`. Otherwise set a plain value.
+  fix: Set a plain value. If the key has dots, quote it in a value file, or write each dot as `\.` in `--set`.
   example: |-
     kubectl apl values shop/web --set 'config.log\.format=json'
+
+- id: value-emptied
+  severity: warning
+  class: futile
+  meaning: a template writes an empty value for a key that is gone
+  cause: >-
+    The change deletes a key or sets it to null, and the template still prints it. A field of an object becomes empty, or an argument
+    or a line of a configuration file loses its value, as in `--workers=`.
+  fix: Give the key another value. If you want the empty value, set the key to `""`.
+  example: |-
+    workers: null   # the template prints --workers={{ .Values.workers }}
 
 - id: override-null
   severity: error, warning
