@@ -41,7 +41,11 @@ type Config struct {
 type HiddenChange struct{ Kind, Name, Field string }
 
 // Acceptance names an app as a preview does, and says why a change may bring the warnings of a rule to it.
-type Acceptance struct{ App, Rule, Reason string }
+type Acceptance struct {
+	App, Rule, Reason string
+	// Object is set only in an entry of preview.dataLoss. It names the object whose data may go, as --accept-data-loss does.
+	Object string
+}
 
 const (
 	// AllApps is the app of an entry of preview.accept that is for every app.
@@ -50,9 +54,16 @@ const (
 	RuleDataLoss = "data-loss"
 )
 
-// Covers reports whether the entry is for an app. Each loss of data needs an entry of its own.
-func (a Acceptance) Covers(app string) bool {
-	return a.App == app || (a.App == AllApps && a.Rule != RuleDataLoss)
+// Covers reports whether the entry accepts a finding about an app. No entry accepts an error, and each loss of data needs an entry
+// that names its app and its object.
+func (a Acceptance) Covers(app string, f finding.Finding) bool {
+	switch {
+	case f.Rule != a.Rule || f.Severity != finding.Warning:
+		return false
+	case a.Rule == RuleDataLoss:
+		return a.App == app && a.Object == f.Lost
+	}
+	return a.App == app || a.App == AllApps
 }
 
 // Input is the default for a flag. Line and Column locate its value and start at 1.

@@ -20,7 +20,7 @@ import (
 const (
 	keysOfFile      = "exclude, secrets, rules, inputs, argocd, helm, preview, recording"
 	keysOfPreview   = "ignore, hide, dataLoss, accept"
-	keysOfLoss      = "app, reason"
+	keysOfLoss      = "app, object, reason"
 	keysOfAccepted  = "app, rule, reason"
 	keysOfHidden    = "kind, name, field"
 	keysOfInputs    = "releases, managed, charts, helmfile, repoURL, revision, apps, tenants, defaults"
@@ -133,11 +133,15 @@ func (r *reader) acceptedLoss(n *yaml.Node) {
 	if fields == nil {
 		return
 	}
-	r.config.PreviewAccepted = append(r.config.PreviewAccepted, Acceptance{
+	entry := Acceptance{
 		Rule:   RuleDataLoss,
 		App:    r.text(n, fields, "app", "name the app as the preview does"),
 		Reason: r.text(n, fields, "reason", "say why the data may go"),
-	})
+	}
+	if fields["object"] != nil { // The entries of earlier releases have none, and accept nothing.
+		entry.Object = r.text(n, fields, "object", "write it as NAMESPACE/KIND/NAME, as the preview prints it")
+	}
+	r.config.PreviewAccepted = append(r.config.PreviewAccepted, entry)
 }
 
 func (r *reader) acceptance(n *yaml.Node) {

@@ -2,9 +2,9 @@ package result
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
-	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
@@ -25,17 +25,21 @@ func (r *Report) Accept(entries []config.Acceptance, lowered config.Severities, 
 	r.lowered = lowered
 	for i := range r.Apps {
 		a := &r.Apps[i]
+		var lossReasons []string
 		for _, entry := range entries {
-			isAbout := func(f finding.Finding) bool { return f.Rule == entry.Rule && f.Severity == finding.Warning }
-			if !entry.Covers(a.UniqueName()) || a.accepts(entry.Rule) || !slices.ContainsFunc(a.brought(), isAbout) {
+			isCovered := func(f finding.Finding) bool { return entry.Covers(a.UniqueName(), f) }
+			if !slices.ContainsFunc(a.unaccepted(), isCovered) {
 				continue
 			}
-			if entry.Rule == string(syncrisk.DataLoss) {
-				a.AcceptedLoss = detector.Mask(entry.Reason)
+			reason := detector.Mask(entry.Reason)
+			if entry.Rule == config.RuleDataLoss {
+				a.AcceptedObjects = append(a.AcceptedObjects, entry.Object)
+				lossReasons = group.Once(append(lossReasons, reason))
 			} else {
-				a.Accepted = append(a.Accepted, Acceptance{Rule: entry.Rule, Reason: detector.Mask(entry.Reason)})
+				a.Accepted = append(a.Accepted, Acceptance{Rule: entry.Rule, Reason: reason})
 			}
 		}
+		a.AcceptedLoss = strings.Join(lossReasons, " ")
 		for _, cause := range r.stopping(a.unaccepted()) {
 			a.Stops = group.Once(append(a.Stops, cause.Rule))
 		}
@@ -43,9 +47,6 @@ func (r *Report) Accept(entries []config.Acceptance, lowered config.Severities, 
 }
 
 func (a App) accepts(id string) bool {
-	if id == string(syncrisk.DataLoss) {
-		return a.AcceptedLoss != ""
-	}
 	return slices.ContainsFunc(a.Accepted, func(one Acceptance) bool { return one.Rule == id })
 }
 
@@ -63,5 +64,8 @@ func (r *Report) stopping(found []finding.Finding) []finding.Finding {
 }
 
 func (a App) unaccepted() []finding.Finding {
-	return slices.DeleteFunc(a.brought(), func(f finding.Finding) bool { return f.Severity != finding.Error && a.accepts(f.Rule) })
+	return slices.DeleteFunc(a.brought(), func(f finding.Finding) bool {
+		isAccepted := a.accepts(f.Rule) || slices.Contains(a.AcceptedObjects, f.Lost)
+		return isAccepted && f.Severity != finding.Error
+	})
 }

@@ -169,8 +169,10 @@ type App struct {
 	// Risks holds the risks for objects that are unknown, and the refusal of the Application or set itself. Those of a
 	// known object are in Objects.
 	Risks []syncrisk.Risk `json:"risks,omitempty"`
-	// AcceptedLoss is the reason with which the change accepts that the app loses data, in .apl.yaml.
-	AcceptedLoss string `json:"acceptedLoss,omitempty"`
+	// AcceptedLoss is the reason with which the change accepts that the app loses data, in .apl.yaml. AcceptedObjects holds
+	// the objects that it names there.
+	AcceptedLoss    string   `json:"acceptedLoss,omitempty"`
+	AcceptedObjects []string `json:"acceptedObjects,omitempty"`
 	// Accepted holds the other rules that the change accepts there.
 	Accepted []Acceptance `json:"accepted,omitempty"`
 	// Stops holds the rules of the app's findings among Report.Stopping. Only Report.Accept sets it.

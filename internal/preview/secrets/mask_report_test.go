@@ -35,7 +35,7 @@ func TestHideInReportMissesNoText(t *testing.T) {
 		}
 	})
 	// An annotation in CI needs the real name of its file, which git shows anyway. The reason for an acceptance is added later.
-	want := []string{"Apps.File", "Apps.AcceptedLoss", "Apps.Accepted.Reason", "Apps.Findings.File", "Apps.Findings.OtherFile"}
+	want := []string{"Apps.File", "Apps.AcceptedLoss", "Apps.AcceptedObjects", "Apps.Accepted.Reason", "Apps.Findings.File", "Apps.Findings.OtherFile"}
 	if diff := cmp.Diff(want, missed); diff != "" {
 		t.Errorf("the texts that keep a secret (-want +got):\n%s", diff)
 	}

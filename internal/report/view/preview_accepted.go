@@ -18,7 +18,8 @@ import (
 func Accepted(p *result.Report, blocking []finding.Finding) (g report.Group) {
 	for _, a := range p.Apps {
 		if a.AcceptedLoss != "" {
-			g.Line("The change accepts that %s loses data: %s", a.UniqueName(), phrase.Printable(a.AcceptedLoss))
+			objects := phrase.Printable(strings.Join(a.AcceptedObjects, ", "))
+			g.Line("The change accepts that %s loses data, in %s: %s", a.UniqueName(), objects, phrase.Printable(a.AcceptedLoss))
 		}
 		for _, accepted := range a.Accepted {
 			g.Line("The change accepts %s for %s: %s", accepted.Rule, a.UniqueName(), phrase.Printable(accepted.Reason))
@@ -51,15 +52,17 @@ func SettingsToAccept(p *result.Report, blocking []finding.Finding) string {
 	warnings := group.Where(blocking, func(f finding.Finding) bool { return f.Severity == finding.Warning })
 	for _, same := range group.By(warnings, func(f finding.Finding) string { return f.Rule }) {
 		rule, apps := same[0].Rule, appsOf(same)
-		if rule != config.RuleDataLoss && len(apps) > report.Few {
+		if rule == config.RuleDataLoss {
+			losses = report.Distinct(same, func(f finding.Finding) string {
+				return fmt.Sprintf(`{app: %s, object: %s, reason: "..."}`, phrase.JSON(f.App), phrase.JSON(f.Lost))
+			})
+			continue
+		}
+		if len(apps) > report.Few {
 			apps = []string{config.AllApps}
 		}
 		for _, app := range apps {
-			if rule == config.RuleDataLoss {
-				losses = append(losses, fmt.Sprintf(`{app: %s, reason: "..."}`, phrase.JSON(app)))
-			} else {
-				accepted = append(accepted, fmt.Sprintf(`{app: %s, rule: %s, reason: "..."}`, phrase.JSON(app), rule))
-			}
+			accepted = append(accepted, fmt.Sprintf(`{app: %s, rule: %s, reason: "..."}`, phrase.JSON(app), rule))
 		}
 	}
 	unchecked := appsOf(group.Where(warnings, isUnchecked))

@@ -9,7 +9,7 @@ rules:
     `reconcile`, `collect` and the controller report this as an error.
   fix: >-
     Keep the object, or back up its data. Then confirm, or name the object in `--accept-data-loss`. A pull request needs an entry
-    in `preview.dataLoss`.
+    in `preview.dataLoss` that names it.
   example: |-
     kubectl apl values wiki --set persistence.enabled=false --write \
       --accept-data-loss=docs/persistentvolumeclaim/wiki
