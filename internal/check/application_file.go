@@ -20,6 +20,9 @@ func (r *run) checkApplications(ctx context.Context) error {
 	for _, a := range r.applications {
 		id := r.appOf(a)
 		if _, excluded := r.in.Config.Excluded(id); excluded {
+			if r.selected.touches(a.path) {
+				r.found = append(r.found, r.secretsOf(a)...)
+			}
 			continue
 		}
 		u := r.unitOf(id)

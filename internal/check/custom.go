@@ -31,6 +31,9 @@ func NewCustom(c *config.Config, detector *secret.Detector, schemas *schema.Cach
 	return &Custom{run: &run{in: Input{Config: c, Detector: detector, Schemas: schemas}, scanner: scanner}, severities: severities}
 }
 
+// Config returns the settings of the checks.
+func (c *Custom) Config() *config.Config { return c.run.in.Config }
+
 // WithParser returns the same checks, with a parser that may have read the texts already.
 func (c *Custom) WithParser(parser *values.Parser) *Custom {
 	return &Custom{run: c.run, severities: c.severities, parser: parser}

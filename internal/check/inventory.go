@@ -138,10 +138,11 @@ func (r *run) readInventory(ctx context.Context) error {
 	}
 	r.bindByName(units)
 	for id, u := range units {
+		u.selected = r.selected.touches(u.files()...)
 		if _, excluded := r.in.Config.Excluded(id); excluded {
+			r.excluded = append(r.excluded, u)
 			continue
 		}
-		u.selected = r.selected.touches(u.files()...)
 		r.units = append(r.units, u)
 	}
 	slices.SortFunc(r.units, func(a, b *unit) int { return app.Compare(a.id, b.id) })

@@ -105,11 +105,14 @@ func (l *documentReader) object(ctx context.Context, item stream.Item) {
 	}
 	l.serverFields(o, item, metadata)
 	l.instance(o, item)
-	if _, excluded := l.in.Config.Excluded(o.release); !excluded && l.selected.touches(l.path) {
-		l.judge(ctx, item)
-		l.secrets(o, item, place)
-		o.searched = true
+	if !l.selected.touches(l.path) {
+		return
 	}
+	if _, excluded := l.in.Config.Excluded(o.release); !excluded {
+		l.judge(ctx, item)
+	}
+	l.secrets(o, item, place)
+	o.searched = true
 }
 
 // serverFields warns about metadata that the API server assigns. A stale or copied value makes every sync conflict.

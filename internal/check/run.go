@@ -38,7 +38,7 @@ func Run(ctx context.Context, in Input, options Options) (*Result, error) {
 	}
 	r.checker = r.newChecker()
 	for _, stage := range []func(context.Context) error{
-		r.checkApps, r.readManifests, r.checkOwners, r.checkApplications, r.checkOrphans,
+		r.checkApps, r.scanExcluded, r.readManifests, r.checkOwners, r.checkApplications, r.checkOrphans,
 		r.checkManifests, r.checkSettings, r.checkRepo, r.checkExceptions,
 	} {
 		if err := stage(ctx); err != nil {
@@ -63,6 +63,8 @@ type run struct {
 	countsMutex sync.Mutex
 
 	repoContents
+	// excluded holds the apps that .apl.yaml excludes. Their files are only scanned for secrets.
+	excluded []*unit
 	// searchedObjects records which objects were scanned for secrets, by "kind/namespace/name".
 	searchedObjects map[string]bool
 

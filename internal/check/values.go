@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
@@ -34,6 +35,23 @@ func (r *run) checkValues(ctx context.Context, u *unit) []finding.Finding {
 		}
 	}
 	return c.findings
+}
+
+// scanExcluded searches the value files of the excluded apps for secrets. An exclusion turns off every other check.
+func (r *run) scanExcluded(ctx context.Context) error {
+	return r.each(ctx, len(r.excluded), func(_ context.Context, i int) []finding.Finding {
+		u := r.excluded[i]
+		if !u.selected {
+			return nil
+		}
+		c := &valueCheck{run: r, unit: u}
+		c.read(layout.ManagedFile(u.id), u.managed)
+		c.read(layout.CustomFile(u.id), u.custom)
+		// A file that cannot be parsed has not been scanned.
+		return group.Where(c.findings, func(f finding.Finding) bool {
+			return f.Rule == RuleSecret || (f.Rule == RuleParse && f.Severity == finding.Error)
+		})
+	})
 }
 
 // valueCheck collects the findings for one app's values.

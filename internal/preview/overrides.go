@@ -37,6 +37,9 @@ func (c *description) checkOverrides(ctx context.Context, u drift.Upgrade, befor
 		}
 		// One change cannot show whether an older override is stale, which validate reports.
 		found = append(found, slices.DeleteFunc(a.Findings(ctx, c.detector), func(f finding.Finding) bool { return f.Rule == overridestate.RuleUnknown })...)
+		found = c.withNewlyReverted(found, a, overridestate.App{
+			Managed: &values.Document{Values: managedBefore}, Custom: &values.Document{Values: customBefore},
+		})
 	}
 	for _, f := range found {
 		at, _ := values.ParsePath(f.Path) // A finding has a valid path.
@@ -52,4 +55,17 @@ func (c *description) checkOverrides(ctx context.Context, u drift.Upgrade, befor
 		c.place(&f, after.Layers, at)
 		c.Findings = append(c.Findings, f)
 	}
+}
+
+// withNewlyReverted returns some findings with an error in place of the warning for each override that the change adds, and that
+// apl-operator would revert. An edit has made that check before its preview.
+func (c *description) withNewlyReverted(found []finding.Finding, after, before overridestate.App) []finding.Finding {
+	if c.secretChecks == nil {
+		return found
+	}
+	added := after.NewlyReverted(before, c.secretChecks.Config(), c.detector)
+	isAdded := func(f finding.Finding) bool {
+		return slices.ContainsFunc(added, func(other finding.Finding) bool { return other.Rule == f.Rule && other.Path == f.Path })
+	}
+	return append(slices.DeleteFunc(found, isAdded), added...)
 }

@@ -97,6 +97,7 @@ func (o *diffOptions) checkChange(ctx context.Context, p *openedPreview) (*resul
 	}
 	added, lowered := o.acceptedChanges(p.repo)
 	previewed.Accept(added, lowered, p.request.Detector)
+	previewed.Notes = append(previewed.Notes, o.newExceptions(p.repo, p.request.Detector)...)
 	return previewed, nil
 }
 

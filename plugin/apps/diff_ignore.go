@@ -15,8 +15,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitmatch"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/scan"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
@@ -75,16 +78,38 @@ func (o *diffOptions) acceptedChanges(repo *source.Repo) (added []config.Accepta
 }
 
 // secretChecks returns the checks with the exceptions of the work tree's .apl.yaml, since the change that adds a secret adds its
-// exception too. An invalid file has none.
+// exception too. An invalid file has none. The severities are those of the base.
 func (o *diffOptions) secretChecks(repo *source.Repo, request preview.Request) *check.Custom {
+	settings := o.mergedSettings(repo, repo.Work)
+	settings.Rules = o.mergedSettings(repo, repo.Base).Rules
+	return check.NewCustom(settings, request.Detector, request.Schemas)
+}
+
+// newExceptions returns a sentence for each secret that the change accepts in .apl.yaml, so that a reviewer sees it.
+func (o *diffOptions) newExceptions(repo *source.Repo, detector *secret.Detector) (notes []string) {
+	earlier := o.mergedSettings(repo, repo.Base).Secrets
+	for _, e := range o.mergedSettings(repo, repo.Work).Secrets {
+		isSame := func(old config.Exception) bool {
+			return old.App == e.App && old.File == e.File && old.Path == e.Path && old.Rule == e.Rule
+		}
+		if e.Rule != scan.RuleLeftOut && !slices.ContainsFunc(earlier, isSame) {
+			note := fmt.Sprintf("The change accepts a secret in git, at %s of %s: %s", e.Path, cmp.Or(e.File, e.App.String()), e.Reason)
+			notes = append(notes, phrase.Printable(detector.Mask(note)))
+		}
+	}
+	return notes
+}
+
+// mergedSettings returns the accepted secrets and the rules of each valid .apl.yaml of one side, from the top of the clone down to --repo.
+func (o *diffOptions) mergedSettings(repo *source.Repo, side *source.Side) *config.Config {
 	settings := &config.Config{}
 	for _, folder := range foldersDownTo(repo.Root, cmp.Or(o.Repo.Dir, ".")) {
-		if file, err := readConfigOf(repo.Work, folder+layout.ConfigFile); err == nil {
+		if file, err := readConfigOf(side, folder+layout.ConfigFile); err == nil {
 			settings.Secrets = append(settings.Secrets, file.Secrets...)
 			settings.Rules = append(settings.Rules, file.Rules...)
 		}
 	}
-	return check.NewCustom(settings, request.Detector, request.Schemas)
+	return settings
 }
 
 // recordingInBase returns the recording that the nearest .apl.yaml of the base names. It is read from the base too, so

@@ -153,9 +153,13 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 	if o.skipCharts {
 		o.Warn("--skip-charts: values are not checked against schemas")
 	}
+	settings, err := o.readSettings(ctx, tree, cmp.Or(dir, "."))
+	if err != nil {
+		return err
+	}
 	result, err := cli.WithEachHelm(o.Helm, func(major helmversion.Major) (*check.Result, error) {
 		o.Helm = major
-		in, err := o.input(tree)
+		in, err := o.input(tree, *settings)
 		result := &check.Result{}
 		if err == nil && checksValuesRepo {
 			result, err = o.checkValuesRepo(ctx, in, tree, paths)
@@ -253,14 +257,11 @@ func (o *validateOptions) checkPlatform(ctx context.Context, in check.Input, t *
 }
 
 // input returns the input that the checks of the values repo and the checks of the environments share.
-func (o *validateOptions) input(t *repotree.Tree) (in check.Input, err error) {
+func (o *validateOptions) input(t *repotree.Tree, settings config.Config) (in check.Input, err error) {
 	in.Read, in.Detector = t.Read, secret.New()
 	in.Cluster = o.known
 	in.Server = o.known.Server(&apicheck.Server{}, false) // An environment can be on any cluster.
-	in.Config, err = t.Config()
-	if err != nil {
-		return in, err
-	}
+	in.Config = &settings
 	in.Config.Helm = o.Helm
 	in.Config.ArgoCD = o.known.ArgoCD
 	in.Schemas, err = cli.SchemaCache(o.schemaDir)

@@ -39,7 +39,7 @@ func (o *validateOptions) runInArgoRepo(ctx context.Context, names []string) err
 		return err
 	}
 	defer tree.Close()
-	settings, err := tree.Config()
+	settings, err := o.readSettings(ctx, tree, tree.Dir)
 	if err != nil {
 		return err
 	}

@@ -62,6 +62,9 @@ func (c *ChartFlags) AddHostsOf(f Flags) {
 	f.Mark(Rare, HostsOfFlag)
 }
 
+// Base returns the revision of --fetch-hosts-of, or "". The CI jobs pass the base of the change in it.
+func (c *ChartFlags) Base() string { return c.hostsOf }
+
 // ApplyHostsOf turns fetching on for --fetch-hosts-of. The CI jobs always pass that flag, so each other flag about fetching wins over it.
 func (c *ChartFlags) ApplyHostsOf(ctx context.Context) (err error) {
 	if c.hostsOf == "" || slices.ContainsFunc([]string{"fetch", "offline", "skip-charts"}, c.command.Has) {
