@@ -142,6 +142,7 @@ func (w wantedObject) ofChart(ctx context.Context, scope argoapps.Scope) wantedO
 	moved.want.Only = w.want.Only
 	moved.mirrors = w.mirrors
 	moved.isPromoted = w.isPromoted
+	moved.mayHave = w.mayHave
 	moved.built = &w.want
 	return moved
 }

@@ -127,21 +127,38 @@ func (p *promoter) addApp(ctx context.Context, whole promotion.App, targets []Ta
 		return err
 	}
 	pairs := p.source.pairsOf(whole)
+	mayHave := slices.Concat(whole.Containers, p.promotedContainers(pairs))
 	for _, t := range targets {
 		own := group.Where(pairs, func(pair promotion.Pair) bool { return pair.Target.Workload == t.Object.ID })
 		lacksImages := len(own) == 0 || slices.ContainsFunc(t.parts, func(part string) bool { return part != "" })
 		if lacksImages && !t.isImplied {
 			return fmt.Errorf("%s has no image that --from can pair; name a workload, or %s", t.Name(), typeImage)
 		}
-		if err := p.addWorkload(t, own); err != nil {
+		if err := p.addWorkload(t, own, mayHave); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
+// promotedContainers returns the containers of some pairs as a promotion of the whole app would leave them. A container without a
+// partner may get any of those images, because the source runs it.
+func (p *promoter) promotedContainers(pairs []promotion.Pair) (containers []promotion.Container) {
+	copied := group.Where(pairs, func(pair promotion.Pair) bool { return pair.Partners != nil && p.source.whyNotCopied(pair) == "" })
+	for _, pair := range pairs {
+		for _, from := range copied {
+			if pair.Partners == nil || pair.Target == from.Target {
+				promoted := pair.Target
+				promoted.Image = from.Promoted()
+				containers = append(containers, promoted)
+			}
+		}
+	}
+	return containers
+}
+
 // addWorkload adds a target with the pairs of its containers. One container that cannot be promoted refuses the whole workload.
-func (p *promoter) addWorkload(t Target, pairs []promotion.Pair) error {
+func (p *promoter) addWorkload(t Target, pairs []promotion.Pair, mayHave []promotion.Container) error {
 	var images []workload.ContainerImage
 	var refusals []string
 	for _, pair := range pairs {
@@ -167,6 +184,7 @@ func (p *promoter) addWorkload(t Target, pairs []promotion.Pair) error {
 		return err
 	}
 	wanted.isPromoted = true
+	wanted.mayHave = mayHave
 	if refusals != nil {
 		wanted.refusal = finding.Prose(refusals[0] + "; " + typeImage)
 	}

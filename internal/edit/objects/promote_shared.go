@@ -7,6 +7,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 )
@@ -46,6 +48,7 @@ func changeOnlyImages(ctx context.Context, repo appedit.Repo, wanted []wantedObj
 }
 
 // unwantedImages returns the containers of the wanted objects that have neither their old nor their wanted image after the app's edit.
+// For a promotion, it also returns the containers of other workloads that get an image which their source does not run.
 func (a *appChange) unwantedImages(wanted []wantedObject) (names []string) {
 	edited := &renderedApp{}
 	edited.output.Texts = a.edited
@@ -53,6 +56,8 @@ func (a *appChange) unwantedImages(wanted []wantedObject) (names []string) {
 		edited.output.Texts = a.built
 	}
 	containers := edited.containers()
+	var mayHave []promotion.Container
+	isWanted := map[manifest.ID]bool{}
 	for _, w := range wanted {
 		if w.app != a.renderedApp && !slices.Contains(w.app.kustomized, a.renderedApp) {
 			continue
@@ -63,6 +68,16 @@ func (a *appChange) unwantedImages(wanted []wantedObject) (names []string) {
 			if c.Workload == w.Object.ID && !slices.Contains(allowed, c) {
 				names = append(names, w.app.hide(c.Name)+" in "+w.Name())
 			}
+		}
+		isWanted[w.Object.ID] = true
+		mayHave = w.mayHave // It is the same for all objects of an Application.
+	}
+	for _, c := range containers {
+		isSame := func(other promotion.Container) bool { return other.Workload == c.Workload && other.Name == c.Name }
+		choices := group.Where(mayHave, isSame)
+		hasImage := func(choice promotion.Container) bool { return choice.Image.String() == c.Image.String() }
+		if !isWanted[c.Workload] && len(choices) > 0 && !slices.ContainsFunc(choices, hasImage) {
+			names = append(names, a.hide(c.Name+" in "+workload.NameOf(c.Workload)))
 		}
 	}
 	return names

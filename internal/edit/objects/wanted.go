@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
@@ -36,6 +37,9 @@ type wantedObject struct {
 	isMerged bool
 	// isPromoted is true if the wanted images have their tags from another app, or from another commit.
 	isPromoted bool
+	// mayHave is nil unless the object is the target of a promotion. It holds each container of the Application with its present
+	// image, and with each image that the promotion may give it.
+	mayHave []promotion.Container
 	// mirrors is set if the object's images are to move. Each of them then moves whether or not the others can.
 	mirrors workload.Mirrors
 }
