@@ -164,9 +164,15 @@ func (a *appChange) dropRefused(ctx context.Context, wanted []wantedObject) (all
 		for _, field := range masked {
 			a.outcome.Missed = append(a.outcome.Missed, w.missedAsMasked(field))
 		}
-		if rest, isWanted := w.without(masked); isWanted {
-			allowed = append(allowed, rest)
+		rest, isWanted := w.without(masked)
+		if !isWanted {
+			continue
 		}
+		if refusal := rest.copiedSecret(); refusal != "" {
+			a.outcome.Missed = append(a.outcome.Missed, w.missed(nil, refusal))
+			continue
+		}
+		allowed = append(allowed, rest)
 	}
 	return allowed, nil
 }
