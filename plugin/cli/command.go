@@ -82,8 +82,8 @@ func (c *Command) Define(run func(ctx context.Context, args []string) error, cmd
 				return err
 			}
 		}
-		if err := c.checkPushTarget(); err != nil {
-			return err
+		if err := c.checkPush(cmd.Context()); err != nil {
+			return c.Advisor().completeError(err)
 		}
 		err := c.explainMissingRepo(cmd.Context(), run(cmd.Context(), args))
 		return c.Advisor().completeError(err)

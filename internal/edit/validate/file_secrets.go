@@ -1,23 +1,18 @@
 package validate
 
 import (
-	"bytes"
-	"cmp"
 	"encoding/base64"
 	"fmt"
-	"path"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/filesecrets"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
@@ -108,59 +103,24 @@ var generatorFile = regexp.MustCompile(`^(secret|configMap)Generator\[\d+\]\.fil
 // sopsMAC matches the mark of SOPS in a file of variables.
 var sopsMAC = regexp.MustCompile(`(?m)^(sops_)?mac *= *ENC\[`)
 
-// envFile matches the usual names of the files that a generator of Kustomize lists under envs.
-var envFile = regexp.MustCompile(`(^|[./])(env|properties)$|(^|/)\.env\.`)
-
 // scanText scans a file of YAML, JSON or variables. It passes over a CRD that the change leaves alone, since those are large.
 func (v *validator) scanText(checks *check.Custom, file *textFile, scanned map[documentAtLine]bool) (found []finding.Finding) {
 	text := file.File
 	switch {
 	case scanned[documentAtLine{file: file.Name}]:
 		return nil
-	case envFile.MatchString(file.Name) && file.app == "":
-		text.Text = variablesAsYAML(text)
+	case filesecrets.IsEnvFile(file.Name) && file.app == "":
+		text.Text = filesecrets.VariablesAsYAML(text)
 	case file.app == "" && !changeset.IsData(file.Name):
 		return nil
 	}
 	for doc := range text.Documents() {
 		isOldDefinition := !v.change.Has(file.Name) && syncrisk.OnlyCRDs(string(doc.Text))
 		if !isOldDefinition && !scanned[documentAtLine{file.Name, doc.First()}] {
-			found = append(found, secretsOfDocument(checks, file.Name, doc)...)
+			found = append(found, filesecrets.InDocument(checks, file.Name, doc)...)
 		}
 	}
 	return found
-}
-
-// variablesAsYAML returns the lines NAME=VALUE as a map, on the same lines.
-func variablesAsYAML(file render.File) (converted []byte) {
-	line := 1
-	for _, variable := range file.Variables() {
-		converted = append(converted, strings.Repeat("\n", variable.Line-line)...)
-		converted = fmt.Appendf(converted, "%s: %s\n", phrase.JSON(variable.Key), phrase.JSON(variable.Value))
-		line = variable.Line + 1
-	}
-	return converted
-}
-
-// secretsOfDocument scans one document. An exception names it like an app, by its namespace and by its own name or its file's.
-func secretsOfDocument(checks *check.Custom, file string, doc render.Document) []finding.Finding {
-	object, _ := doc.Decode() // Without an object, the scan reports the syntax alone.
-	name := cmp.Or(kubefields.NestedString(object, "metadata", "name"), strings.TrimSuffix(file, path.Ext(file)))
-	id := app.ID{Namespace: asLabel(kubefields.NestedString(object, "metadata", "namespace")), Release: asLabel(name)}
-	found := secretsOfText(checks, id, file, bytes.Clone(doc.Text))
-	for i, f := range found {
-		found[i].Line, found[i].Column = doc.InFile(f.Line, f.Column)
-	}
-	return found
-}
-
-// secretsOfText returns the secrets that no exception accepts.
-func secretsOfText(checks *check.Custom, id app.ID, file string, text []byte) []finding.Finding {
-	_, found := checks.Text(id, file, text)
-	for i := range found {
-		found[i].App = ""
-	}
-	return group.Where(found, func(f finding.Finding) bool { return f.File == file && f.Rule == check.RuleSecret })
 }
 
 // secretsOfEntry scans what a generator reads as the Secret that it makes. An exception names the generator.
@@ -176,19 +136,10 @@ func (v *validator) secretsOfEntry(entry render.SecretEntry) []finding.Finding {
 		key = urlmask.Mask
 	}
 	secret := fmt.Appendf(nil, "kind: Secret\nstringData: {%s: %s}\n", strconv.Quote(key), strconv.QuoteToASCII(value))
-	found := secretsOfText(v.rules.Checks, app.ID{Namespace: asLabel(""), Release: asLabel(entry.Secret)}, entry.File, secret)
+	found := filesecrets.InText(v.rules.Checks, app.ID{Namespace: filesecrets.AsLabel(""), Release: filesecrets.AsLabel(entry.Secret)}, entry.File, secret)
 	for i, f := range found {
 		found[i].Line, found[i].Column = entry.Line, 0
 		found[i].Severity = v.severityOfSecret(f, isAdded, isLikelyInSecret(entry.Key, value))
 	}
 	return found
-}
-
-var notInLabel = regexp.MustCompile(`[^a-z0-9]+`)
-
-// asLabel returns the end of a text in a form that can name a namespace or a release.
-func asLabel(text string) string {
-	const longest = 53
-	label := notInLabel.ReplaceAllString(strings.ToLower(text), "-")
-	return cmp.Or(strings.Trim(label[max(len(label)-longest, 0):], "-"), "default")
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/filesecrets"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
@@ -75,7 +76,7 @@ func (v *validator) textFiles(entries []preview.Entry) (sorted []*textFile) {
 	if isWholeChange && !v.OnlyAddOns {
 		for name := range changeset.New(v.sides).Deployable() {
 			isIgnored := v.Ignored != nil && v.Ignored(name)
-			isEnvFile := envFile.MatchString(name) && changeset.IsInKustomization(work, name)
+			isEnvFile := filesecrets.IsEnvFile(name) && changeset.IsInKustomization(work, name)
 			if !isIgnored && (isEnvFile || changeset.IsData(name)) {
 				get(name)
 			}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check"
+	"github.com/kubectl-apl/kubectl-apl/internal/check/filesecrets"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
@@ -22,14 +23,11 @@ var (
 	amongReferences = regexp.MustCompile(`(?i)(ref|keys?)\.[^.]+$`)
 )
 
-// genericLeak is the rule of gitleaks that also matches public IDs.
-const genericLeak = "secret-gitleaks-generic-api-key"
-
 // isLikely reports whether a secret that git has already deserves a warning in every run. Value files are often copies of a
 // chart's, with examples in their comments, and the name of a key alone says little.
 func (v *validator) isLikely(f finding.Finding) bool {
 	switch {
-	case f.Secret.InComment, f.Secret.Rule == genericLeak:
+	case f.Secret.InComment, f.Secret.Rule == filesecrets.RuleGenericKey:
 		return false
 	case f.Secret.Rule != secret.RuleNamedKey:
 		return true
