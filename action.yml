@@ -24,7 +24,7 @@ inputs:
     description: Arguments for diff only, such as the names of apps. Each pair of path and diff-args has its own comment.
     default: ""
   fail-on:
-    description: What fails the job in a pull request or a merge queue. It goes to diff --fail-on, and is harm by default. With never, no difference does.
+    description: What fails the job in a pull request, a merge queue or a push. It goes to diff --fail-on, and is harm by default. With never, no difference does.
     default: ""
   validate:
     description: Set it to false to get only the preview.
@@ -102,6 +102,8 @@ runs:
         APL_HEAD: ${{ github.event.pull_request.head.sha }}
         APL_QUEUE_REF: ${{ github.event.merge_group.base_ref }}
         APL_QUEUE_BASE: ${{ github.event.merge_group.base_sha }}
+        APL_BEFORE: ${{ github.event.before }}
+        APL_DEFAULT_BRANCH: ${{ github.event.repository.default_branch }}
 
     # Outside a values repo, this step also validates the change, since it finds the base.
     - name: Preview the change
@@ -123,6 +125,8 @@ runs:
         APL_BASE: ${{ github.event.pull_request.base.sha }}
         APL_QUEUE_REF: ${{ github.event.merge_group.base_ref }}
         APL_QUEUE_BASE: ${{ github.event.merge_group.base_sha }}
+        APL_BEFORE: ${{ github.event.before }}
+        APL_DEFAULT_BRANCH: ${{ github.event.repository.default_branch }}
 
     # The steps that read the pull request's files do not get the token.
     - name: Comment on the pull request

@@ -37,7 +37,7 @@ choose() {
 		case $value in true | false) ;; *) fail 'the inputs validate and comment take true or false' ;; esac
 	done
 	check_validate_fail_on
-	case $GITHUB_EVENT_NAME in pull_request | merge_group) echo previews=true >>"$GITHUB_OUTPUT" ;; esac
+	case $GITHUB_EVENT_NAME in pull_request | merge_group | push) echo previews=true >>"$GITHUB_OUTPUT" ;; esac
 	# The runner unpacks an action into _actions/OWNER/NAME/REF. github.action_ref is of no use: inside another
 	# composite action, it is the ref of that one.
 	ref=${GITHUB_ACTION_PATH##*/_actions/}
@@ -70,14 +70,12 @@ install() {
 }
 
 validate() {
-	if ! validates_all; then
-		echo 'The input path is no values repo of App Platform, so only the change of a pull request is validated, with its preview.'
+	if ! has_change; then
+		take_head_as_base
+	elif ! validates_all; then
+		echo 'The input path is no values repo of App Platform, so only the change is validated, with its preview.'
 		return
 	fi
-	case $GITHUB_EVENT_NAME in
-	pull_request | merge_group) find_base 2>/dev/null || base='' ;; # The preview reports the cause.
-	*) take_head_as_base ;;
-	esac
 	code=0
 	validate_all github >"$tmp/out" 2>"$tmp/log" || code=$?
 	show "$tmp/log"
@@ -89,18 +87,34 @@ validate() {
 	exit "$code"
 }
 
+# has_change succeeds if the event brings a change that has a base. It sets $base, which is empty if the base is not available.
+has_change() {
+	case $GITHUB_EVENT_NAME in pull_request | merge_group | push) ;; *) return 1 ;; esac
+	if ! find_base 2>/dev/null; then
+		base='' # The preview reports the cause.
+		return 0
+	fi
+	[ -n "$base" ]
+}
+
 # merged_into prints the first parent of HEAD, if HEAD is a merge. Unlike HEAD^1, it works in a shallow clone.
 merged_into() {
 	git -C "$APL_PATH" cat-file commit HEAD | awk '/^$/ { exit } /^parent / { p[++n] = $2 } END { if (n > 1) print p[1] }'
 }
 
-# find_base sets $base to the commit that the work tree is compared with, or else $problem.
+# find_base sets $base to the commit that the work tree is compared with, or else $problem. A push can have no base.
 find_base() {
-	head=$(git -C "$APL_PATH" rev-parse HEAD) || {
+	if [ "$GITHUB_EVENT_NAME" = push ]; then
+		case $GITHUB_REF in refs/heads/*) pushed=${GITHUB_REF#refs/heads/} ;; *) pushed='' ;; esac
+		problem='the commit before the push is not in this clone, and cannot be fetched; give actions/checkout fetch-depth: 0'
+		problem="$problem, and for a force push also persist-credentials: true"
+		find_push_base "${APL_BEFORE:-}" "$GITHUB_SHA" "$pushed" "${APL_DEFAULT_BRANCH:-}" || return
+		[ -n "$base" ] || return 0
+		APL_BRANCH=$target
+	elif ! head=$(git -C "$APL_PATH" rev-parse HEAD); then
 		problem='the input path is not in a git clone; run actions/checkout first, with git installed'
 		return 1
-	}
-	if [ -n "${APL_QUEUE_BASE:-}" ]; then
+	elif [ -n "${APL_QUEUE_BASE:-}" ]; then
 		APL_BRANCH=${APL_QUEUE_REF#refs/heads/}
 		problem='the base of the merge queue is not in this shallow clone, and cannot be fetched; give actions/checkout fetch-depth: 0'
 		fetch_base "$APL_QUEUE_BASE"
@@ -146,6 +160,10 @@ preview() {
 	[ "${GITEA_ACTIONS:-}" != true ] || export KUBECTL_APL_COMMENT_LIMIT="${KUBECTL_APL_COMMENT_LIMIT:-900000}"
 	code=2 verdict=0
 	if find_base 2>"$tmp/log"; then
+		if [ -z "$base" ]; then
+			echo 'The input path has no commit from before this push, so there is no preview.'
+			return
+		fi
 		! validates_change || annotate_change
 		code=0 problem="diff could not compare the change; the step's log has the cause"
 		compare "$APL_BRANCH" markdown >"$tmp/report" 2>>"$tmp/log" || code=$?

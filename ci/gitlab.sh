@@ -89,26 +89,40 @@ report() {
 	"$@" text
 }
 
-# find_base ID sets $base to a commit whose files the clone has, or else $problem.
+# find_base sets $base to a commit of the branch $target whose files the clone has, or else $problem. A pipeline without a
+# merge request can have no base.
 find_base() {
+	target=${CI_MERGE_REQUEST_TARGET_BRANCH_NAME:-}
 	problem='the target branch is not in this clone, and cannot be fetched; set the variable GIT_DEPTH to 0'
-	fetch_base "$1" || return
+	case ${CI_MERGE_REQUEST_EVENT_TYPE:-} in
+	'')
+		problem='the commit before the push is not in this clone, and cannot be fetched; set the variable GIT_DEPTH to 0'
+		problem="$problem, or after a force push run a new pipeline, which validates everything"
+		find_push_base "${CI_COMMIT_BEFORE_SHA:-}" "${CI_COMMIT_SHA:-HEAD}" "${CI_COMMIT_BRANCH:-}" "${CI_DEFAULT_BRANCH:-}"
+		;;
+	detached) fetch_base "$CI_MERGE_REQUEST_DIFF_BASE_SHA" ;;
+	*) fetch_base "$CI_MERGE_REQUEST_TARGET_BRANCH_SHA" ;; # merged results, or a merge train
+	esac || return
+	[ -n "$base" ] || return 0
 	problem='this partial clone lacks files of the base, and cannot fetch them; clone without --filter'
 	fetch_files
 }
 
-case ${CI_MERGE_REQUEST_EVENT_TYPE:-} in
-'') take_head_as_base ;;
-detached) find_base "$CI_MERGE_REQUEST_DIFF_BASE_SHA" || base='' ;;
-*) find_base "$CI_MERGE_REQUEST_TARGET_BRANCH_SHA" || base='' ;; # merged results, or a merge train
-esac
-
 verdict=0
+if ! find_base; then
+	base=''
+elif [ -z "$base" ]; then
+	take_head_as_base
+	[ "$APL_VALIDATE" = false ] || report validate_all || verdict=$?
+	exit "$verdict"
+fi
+branch=$target
+
 if [ "$APL_VALIDATE" = true ] && validates_all; then
 	report validate_all || verdict=$?
 fi
-[ -n "${CI_MERGE_REQUEST_EVENT_TYPE:-}" ] || exit "$verdict"
-branch=${CI_MERGE_REQUEST_TARGET_BRANCH_NAME:-}
+# A push has no merge request to comment on.
+[ "$is_push" = false ] || token=''
 
 # GitLab takes a million characters.
 export KUBECTL_APL_COMMENT_LIMIT="${KUBECTL_APL_COMMENT_LIMIT:-900000}"
@@ -136,7 +150,7 @@ fi
 if has_report "$code" "$tmp/page"; then
 	problem=''
 	cp "$tmp/page" "$page"
-	echo "The merge request links to the preview, $page."
+	echo "The preview is the artifact $page, to which a merge request links."
 fi
 
 if [ -n "$token" ]; then
@@ -148,7 +162,7 @@ if [ -n "$token" ]; then
 	create=true
 	! is_clean "$code" "$tmp/report" || create=false
 	comment "$tmp/comment" "$create"
-elif ! is_clean "$code" "$tmp/page"; then
+elif [ "$is_push" = false ] && ! is_clean "$code" "$tmp/page"; then
 	echo 'To get the preview as a comment, set the variable KUBECTL_APL_GITLAB_TOKEN.'
 fi
 

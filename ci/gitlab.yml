@@ -41,7 +41,7 @@ spec:
       type: string
       default: ""
     fail-on:
-      description: What fails the job in a merge request. It goes to diff --fail-on, and is harm by default. With never, no difference does.
+      description: What fails the job in a merge request or a push. It goes to diff --fail-on, and is harm by default. With never, no difference does.
       type: string
       default: ""
     validate:
@@ -69,6 +69,7 @@ spec:
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
     - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
+      interruptible: false # The job of a later push does not check the commits of this one.
   # Inputs go into variables, never into script, where their text would become part of a command.
   variables:
     APL_SOURCE: $[[ inputs.source ]]

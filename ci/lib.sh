@@ -8,6 +8,8 @@ trap 'exit 143' TERM
 
 # base is the commit that a change is compared with, once it is found.
 base=''
+# is_push is true if that change is a push, and not a pull request.
+is_push=false
 
 # A runner may leave out a variable that is empty.
 : "${APL_CHARTS:=}" "${APL_ARGS:=}" "${APL_VALIDATE_ARGS:=}" "${APL_VALIDATE_FAIL_ON:=}" "${APL_DIFF_ARGS:=}" "${APL_FAIL_ON:=}"
@@ -66,7 +68,53 @@ fetch_base() {
 	done
 }
 
-# take_head_as_base is for a job without a pull request, whose commit is trusted.
+# find_push_base BEFORE AFTER BRANCH DEFAULT_BRANCH sets $base to the commit that a push is compared with, and $target to the
+# branch of that commit. BEFORE and AFTER are the branch's commits around the push, and BRANCH is empty for a tag.
+# $base stays empty if there is nothing to compare with, as for the first commits of a repository. It fails if the base is not available.
+# shellcheck disable=SC2034 # the caller reads target
+find_push_base() {
+	base='' is_push=true target=$3
+	in_clone merge-base --is-ancestor "$2" HEAD 2>/dev/null || return 0 # The input path has other commits than the pushed ones.
+	case $1 in
+	*[!0]*)
+		if fetch_base "$1"; then
+			fetch_fork
+			return 0
+		fi
+		base=''
+		# A force push can remove the earlier commit from the server. Another branch then counts as new.
+		[ "$3" != "$4" ] || return 1
+		;;
+	esac
+	[ "$3" != "$4" ] || return 0
+	target=$4
+	find_fork_from "$target"
+}
+
+# has_fork succeeds if the clone has a common ancestor of $base and HEAD.
+has_fork() {
+	in_clone merge-base "$base" HEAD >/dev/null 2>&1
+}
+
+# fetch_fork tries to fetch the history of $base, which a shallow clone lacks after a force push.
+fetch_fork() {
+	if is_shallow && ! has_fork; then
+		in_clone fetch --quiet --no-tags --unshallow origin "$base" || true # validate_change can do without it.
+	fi
+}
+
+# find_fork_from BRANCH sets $base to the commit at which HEAD has left a branch of the server. It is empty if they have no common history.
+find_fork_from() {
+	tip=refs/remotes/origin/$1
+	if is_shallow; then
+		in_clone fetch --quiet --no-tags --unshallow origin "+refs/heads/$1:$tip" || return
+	elif ! in_clone rev-parse --quiet --verify "$tip" >/dev/null; then
+		in_clone fetch --quiet --no-tags origin "+refs/heads/$1:$tip" || return
+	fi
+	base=$(in_clone merge-base "$tip" HEAD) || base=''
+}
+
+# take_head_as_base is for a job that has no change to check, whose commit is trusted.
 take_head_as_base() {
 	base=$(in_clone rev-parse --quiet --verify HEAD 2>/dev/null) || base=''
 }
@@ -177,7 +225,12 @@ validate_change() (
 	forks_at_base "$branch" || branch=$base
 	threshold=error
 	! findings_block || threshold=${APL_VALIDATE_FAIL_ON:-error}
-	apl validate "$APL_VALIDATE_ARGS" "--changed-since=$branch" --only-new "--fail-on=$threshold" -o "$2"
+	set -- "--fail-on=$threshold" -o "$2"
+	# If a force push has replaced the whole history, every file is new.
+	if [ "$is_push" = false ] || has_fork; then
+		set -- "--changed-since=$branch" --only-new "$@"
+	fi
+	apl validate "$APL_VALIDATE_ARGS" "$@"
 )
 
 # keep_findings BRANCH CODE writes $tmp/findings for the comment. CODE is the exit code of validate_change. The findings get a

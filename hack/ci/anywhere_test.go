@@ -106,7 +106,7 @@ func TestActionInAPlainRepository(t *testing.T) {
 		heading       string
 	}{
 		"no validation":       {change: "secret", inputs: files{"validate": "false", "validate-fail-on": "error"}, heading: "### ✅ Adds the Secret"},
-		"a push":              {change: "secret", event: "push", inputs: files{"validate-fail-on": "error"}},
+		"a scheduled run":     {change: "sound", event: "schedule", inputs: files{}, fails: true, commands: []string{"::error file=shop/service.yaml"}},
 		"an old warning":      {change: "sound", inputs: files{"validate-fail-on": "warning"}, heading: "### ✅ Changes"},
 		"a misspelt severity": {change: "sound", inputs: files{"validate-fail-on": "errors"}, fails: true, commands: []string{"::error " + own + "the input validate-fail-on"}},
 		"the way back for a finding": {

@@ -38,7 +38,7 @@ func newGiteaRepo(t *testing.T, content func(url string) files) giteaRepo {
 	r := giteaRepo{gitea: g, m: m, clone: t.TempDir(), url: g.url + "/example/values.git"}
 	g.as("example", "POST", "/user/repos", files{"name": "values", "default_branch": "main"})
 	first := content(r.url)
-	first[".gitea/workflows/preview.yaml"] = strings.NewReplacer("fetch-depth: 2", "fetch-depth: 0", "uses: example/", "uses: "+g.url+"/example/").Replace(snippet(t, "on:"))
+	first[".gitea/workflows/preview.yaml"] = strings.ReplaceAll(snippet(t, "on:"), "uses: example/", "uses: "+g.url+"/example/")
 	m.git(r.clone, "init", "--quiet", "--initial-branch=main")
 	r.push("main", first)
 	return r

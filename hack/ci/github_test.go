@@ -186,7 +186,7 @@ func TestActionCases(t *testing.T) {
 			j.git(j.workspace, "clone", "--quiet", charts.URL, "apl-core")
 			j.inputs = files{"charts": "apl-core"}
 		}, summary: "1 changed", comment: `+ data.motto: "one"`},
-		"a push has no preview": {prepare: func(j *job) { j.event = "push" }},
+		"a push has a preview, and no comment": {prepare: func(j *job) { j.event = "push" }, summary: "1 changed"},
 		"a merge queue has a preview, and no comment": {prepare: func(j *job) {
 			j.event = "merge_group"
 			reclone(j, pr.merge, 1)
@@ -285,7 +285,6 @@ func TestActionChoosesReleaseOrBuild(t *testing.T) {
 	} {
 		j := &job{machine: newMachine(t).withGo(), api: startAPI(t), source: withProgram(source(t, pack("#!/bin/sh\necho released\n"))),
 			inputs: files{"version": c.input}, workspace: t.TempDir(), ref: c.ref, event: "push"}
-		must(0, os.MkdirAll(filepath.Join(j.workspace, "env", "settings"), 0o755)) // A push validates only a values repo.
 		r := j.ends(true)
 		if builds := c.want == "source"; builds != strings.Contains(r.log, "built") || builds == strings.Contains(r.log, "released") || builds != (len(r.uses) > 0) {
 			t.Errorf("%+v: used %q:\n%s", c, r.uses, r.log)

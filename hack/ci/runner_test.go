@@ -126,6 +126,8 @@ type job struct {
 	pr                           pullRequest
 	workspace, ref               string
 	event, actor, headRepository string
+	// pushedRef is the ref of a push, and refs/heads/main unless it is set. The push moves it from pr.base to pr.merge.
+	pushedRef string
 	// token and number are those of commentAPI, unless they are set.
 	token  string
 	number int
@@ -181,6 +183,8 @@ func (j *job) ends(passes bool) result {
 			context[name] = ""
 		}
 	}
+	context["github.event.before"] = j.pr.base
+	context["github.event.repository.default_branch"] = "main"
 	lookup := func(name string) string {
 		value, ok := context[name]
 		if !ok && !output.MatchString(name) {
@@ -222,7 +226,7 @@ func (j *job) ends(passes bool) result {
 		}
 		write(t, work, files{"output": "", "path": "", "summary": "", "script": step.Run})
 		m := j.with("GITHUB_ACTION_PATH="+actionPath, "GITHUB_EVENT_NAME="+j.event, "GITHUB_SHA="+j.pr.merge, "GITHUB_ACTOR="+j.actor,
-			"GITHUB_REPOSITORY=example/values", "GITHUB_API_URL="+j.api.url, "RUNNER_TEMP="+work,
+			"GITHUB_REPOSITORY=example/values", "GITHUB_API_URL="+j.api.url, "RUNNER_TEMP="+work, "GITHUB_REF="+cmp.Or(j.pushedRef, "refs/heads/main"),
 			"GITHUB_OUTPUT="+work+"/output", "GITHUB_PATH="+work+"/path", "GITHUB_STEP_SUMMARY="+work+"/summary")
 		for _, name := range slices.Sorted(maps.Keys(step.Env)) {
 			m = m.with(name + "=" + expand(step.Env[name]))
