@@ -11,7 +11,7 @@ func newFlagSet(o *webhook.Options) (flags *pflag.FlagSet, showVersion *bool) {
 	flags = pflag.NewFlagSet("apl-webhook", pflag.ContinueOnError)
 	flags.SortFlags = false
 	stringVar(flags, &o.Mode, "mode", "how to handle violations in Applications: enforce, warn, or audit (log and count only)")
-	stringVar(flags, &o.UnknownChart, "unknown-chart", "action when a chart is not published: warn or deny")
+	stringVar(flags, &o.UnknownChart, "unknown-chart", "action when only other versions of a chart are published: warn or deny")
 	stringVar(flags, &o.Unevaluable, "unevaluable", "action when a chart's schema cannot be evaluated: warn or deny")
 	stringVar(flags, &o.Helm, "helm", "Helm version: 3, 4, or auto for the one that schema publish found (default auto)")
 	stringVar(flags, &o.Certificates, "certificates", "certificate source: own (issue and rotate it) or provided (e.g. by cert-manager)")

@@ -83,6 +83,7 @@ func Collect(ctx context.Context, deps Deps, request CollectRequest) (result Col
 	}
 	if deps.Charts != nil {
 		in.Reviewer = r.submissionReviewer(request, in)
+		in.Judge.CallerRenders = true
 	}
 	plan, err := collect.New(ctx, in)
 	if err != nil {

@@ -22,9 +22,12 @@ const DefaultBudget = 400 * time.Millisecond
 type Judge struct {
 	Detector *secret.Detector
 	Schemas  *schema.Cache
-	// UnknownChart applies when no schema is published for the chart. Unevaluable applies when the schema cannot be
+	// UnknownChart applies when only other versions of the chart are published. Unevaluable applies when the schema cannot be
 	// evaluated, or takes longer than Budget.
 	UnknownChart, Unevaluable Policy
+	// CallerRenders is true if the caller also checks the values against the chart itself. Otherwise, values are denied
+	// if no version of their chart is published, because nothing has checked them.
+	CallerRenders bool
 	// Budget is the time limit for schema validation; 0 means DefaultBudget. Callers other than the webhook can allow
 	// more.
 	Budget time.Duration

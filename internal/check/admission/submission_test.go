@@ -137,6 +137,7 @@ func TestOneNameOfTwoApps(t *testing.T) {
 	})
 	for id, denied := range map[app.ID]bool{{Namespace: "a-b", Release: "c"}: false, {Namespace: "a", Release: "b-c"}: true} {
 		v, err := judge().Submission(t.Context(), Submission{New: (&submission.Submission{App: id}).ConfigMap(), User: "ada", MayPatch: always(true),
+			Catalog:     published(t, "", closed).catalog(t),
 			Application: func(context.Context, string) (*argocd.Application, error) { return application(t, live), nil }})
 		if err != nil || (len(v.Denied) > 0) != denied {
 			t.Error(id, fmt.Sprint(v), err)

@@ -21,8 +21,8 @@ const maxText = 1 << 20
 
 // Values validates custom values as kubectl apl validate does: it parses them as Helm would, scans them for secrets and
 // checks them against the chart's schema. The verdict lists every violation with its line. That includes schema
-// violations that the custom values did not cause, because Helm would still refuse to install. A check that cannot run
-// produces a warning, or a denial under PolicyDeny.
+// violations that the custom values did not cause, because Helm would still refuse to install. The fields of Judge
+// say what happens if the schema check cannot run.
 func (j *Judge) Values(ctx context.Context, v Values) Verdict {
 	v.Name = cmp.Or(v.Name, submission.Key)
 	if v.Catalog == nil {
@@ -92,12 +92,14 @@ func (r *valuesReview) warn(rule, message string, next finding.Advice) {
 	r.verdict.Warnings = append(r.verdict.Warnings, nonBlocking(r.finding(rule, message, next)))
 }
 
-func (r *valuesReview) applyPolicy(policy Policy, rule, message string, next finding.Advice) {
-	if policy == PolicyDeny {
-		r.deny(rule, message, next)
+// reportNoChart reports that there is no chart to validate the values against.
+func (r *valuesReview) reportNoChart(cause string, next finding.Advice) {
+	message := "cannot validate the values: " + cause
+	if r.judge.CallerRenders {
+		r.warn(check.RuleChart, message, next)
 		return
 	}
-	r.warn(rule, message, next)
+	r.deny(check.RuleChart, message, next)
 }
 
 // isRenamedKey reports whether f warns about a key that Helm reads under another name. Helm reads the chart's default
@@ -136,12 +138,12 @@ func (r *valuesReview) classify(list []finding.Finding) {
 func (r *valuesReview) chart() (source argocd.Source, loaded *chart.Chart, ok bool) {
 	publish := "ask a platform admin to run " + finding.Command("kubectl apl schema publish").ForOthers()
 	if r.Application == nil {
-		r.applyPolicy(r.judge.UnknownChart, check.RuleChart, "cannot validate the values: Application not found", "create the app first")
+		r.reportNoChart("Application not found", "create the app first")
 		return source, nil, false
 	}
 	source, err := r.Application.ChartSource()
 	if err != nil {
-		r.applyPolicy(r.judge.UnknownChart, check.RuleChart, "cannot validate the values: "+err.Error(), "fix the Application")
+		r.reportNoChart(err.Error(), "fix the Application")
 		return source, nil, false
 	}
 	if _, moved := r.Application.InNewForm(); !moved {
@@ -152,7 +154,7 @@ func (r *valuesReview) chart() (source argocd.Source, loaded *chart.Chart, ok bo
 	found, there := r.Catalog.Chart(at)
 	switch {
 	case !there:
-		r.applyPolicy(r.judge.UnknownChart, check.RuleChart, fmt.Sprintf("cannot validate the values: no schema published for %s", at), publish)
+		r.reportNoChart(fmt.Sprintf("no schema published for %s", at), publish)
 		return source, nil, false
 	case found.Exact:
 	case r.judge.UnknownChart == PolicyDeny:

@@ -61,6 +61,7 @@ func TestValues(t *testing.T) {
 		store            func(t *testing.T) store
 		application      func(t *testing.T) *argocd.Application
 		policy           Policy
+		callerRenders    bool
 		denied, warnings []string
 		says             string
 	}{
@@ -141,12 +142,15 @@ func TestValues(t *testing.T) {
 			return s
 		}, denied: []string{"chart-missing values.custom.yaml"}},
 		"no chart": {reason: "what can be told is told", text: "auth:\n  password: warm-kettle-19\n", store: func(*testing.T) store { return store{} },
-			warnings: []string{"chart-missing values.custom.yaml"}, denied: []string{"values-secret values.custom.yaml:2:3 auth.password"}},
-		"no chart, strict": {reason: "nobody knows", store: func(*testing.T) store { return store{} }, policy: PolicyDeny, denied: []string{"chart-missing values.custom.yaml"}},
-		"no Application":   {reason: "nothing tells the chart", application: func(*testing.T) *argocd.Application { return nil }, warnings: []string{"chart-missing values.custom.yaml"}},
+			denied: []string{"chart-missing values.custom.yaml", "values-secret values.custom.yaml:2:3 auth.password"}},
+		"no chart, lenient": {reason: "the policy is only for other versions", text: "replicas: 2\n", store: func(*testing.T) store { return store{} },
+			policy: PolicyWarn, denied: []string{"chart-missing values.custom.yaml"}, says: "kubectl apl schema publish"},
+		"no chart, in collect": {reason: "collect renders the chart itself", text: "replicas: 2\n", store: func(*testing.T) store { return store{} },
+			callerRenders: true, warnings: []string{"chart-missing values.custom.yaml"}},
+		"no Application": {reason: "nothing tells the chart", application: func(*testing.T) *argocd.Application { return nil }, denied: []string{"chart-missing values.custom.yaml"}},
 		"no source": {reason: "nothing tells the chart", application: func(t *testing.T) *argocd.Application {
 			return application(t, with(good(), func(_, s map[string]any) { s["sourceHydrator"] = map[string]any{} }))
-		}, warnings: []string{"chart-missing values.custom.yaml"}},
+		}, denied: []string{"chart-missing values.custom.yaml"}},
 		"not moved": {reason: "they wait for the move", text: "replicas: x\n", application: func(t *testing.T) *argocd.Application { return application(t, inlineTree()) },
 			warnings: []string{"submission values.custom.yaml"}, denied: []string{"values-schema values.custom.yaml:1:1 replicas"}},
 		"too large": {reason: "no ConfigMap holds it", text: strings.Repeat("#", maxText+1), denied: []string{"values-parse values.custom.yaml"}},
@@ -161,6 +165,7 @@ func TestValues(t *testing.T) {
 			}
 			j := judge()
 			j.UnknownChart, j.Unevaluable = test.policy, test.policy
+			j.CallerRenders = test.callerRenders
 			v := j.Values(t.Context(), Values{App: harbor(), Text: test.text, Application: a, Catalog: s.catalog(t)})
 			if diff := cmp.Diff([][]string{test.denied, test.warnings}, [][]string{brief(v.Denied), brief(v.Warnings)}); diff != "" {
 				t.Errorf("%s (-want +got)\n%s", test.reason, diff)

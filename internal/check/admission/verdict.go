@@ -18,7 +18,7 @@ type Verdict struct {
 	Warnings []finding.Finding // sorted; also set when the object is denied
 }
 
-// Policy decides what happens to values whose chart is not published or whose schema cannot be evaluated.
+// Policy decides what happens to values whose chart version is not published or whose schema cannot be evaluated.
 type Policy string
 
 // The policies. An empty Policy means PolicyWarn.

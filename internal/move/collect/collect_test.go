@@ -146,7 +146,7 @@ func plan(t *testing.T, repo *memory, in *inbox, accept ...app.ID) *collect.Plan
 		store.Put(object)
 	}
 	input := collect.Input{Repo: repo, Accept: accept, Config: settings, Catalog: store.Catalog(),
-		Judge: &admission.Judge{Detector: secret.New(), Schemas: schema.NewCache(nil)},
+		Judge: &admission.Judge{Detector: secret.New(), Schemas: schema.NewCache(nil), CallerRenders: true},
 		Application: func(_ context.Context, name string) (*argocd.Application, error) {
 			id, known := map[string]app.ID{wiki().Name(): wiki(), argoCD().Name(): argoCD()}[name]
 			if !known {

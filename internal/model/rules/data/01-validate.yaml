@@ -144,8 +144,8 @@ rules:
     chart either. It is a warning if `validate` takes the chart for a range or a branch from the cache, since that may be out of date.
 
 
-    In the webhook, the chart version is not published, or no Application names a chart. Depending on its policy, the
-    webhook denies the values, or warns and uses the nearest published version, if any.
+    In the webhook, the chart version is not published, or no Application names a chart. If another version is published, the
+    webhook warns and uses the nearest one, unless it runs with `--unknown-chart=deny`. Otherwise it denies the values.
   fix: >-
     Check the Application's source, and pass the checkout that `source.path` is relative to as `--charts`. With
     `validate`, `--fetch` downloads charts and `--skip-charts` skips the checks that need them. For the webhook, run
