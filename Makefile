@@ -396,7 +396,7 @@ INPUTS_check-dead := '*.go' ':!*_test.go'
 INPUTS_check-readme := README.md docs/set.svg hack/demo hack/kubectl testdata/demo testdata/platform testdata/two \
 	internal/report plugin/cli webhook
 INPUTS_test-install := action.yml .pre-commit-hooks.yaml ci config hack/chart hack/ci testdata/compat \
-	docs/guide/ci.md docs/guide/deploy.md plugin/apps/diff_exit.go
+	docs/guide/ci.md docs/guide/deploy.md plugin/apps/diff_exit.go internal/check/admission testdata/demo
 INPUTS_test-argocd := cmd/apl-controller config hack/controlplane internal/cluster internal/controller internal/move \
 	internal/check/syncrisk internal/model/syncrules internal/preview/relations internal/test/e2e internal/test/judge
 

@@ -33,6 +33,7 @@ func TestCluster(t *testing.T) {
 	t.Run("Policy", func(t *testing.T) { testPolicy(t, c) })
 	t.Run("Down", func(t *testing.T) { testDown(t, c) })
 	t.Run("Conditions", func(t *testing.T) { testConditions(t, c) })
+	t.Run("PlatformWrites", func(t *testing.T) { testPlatformWrites(t, c) })
 	t.Run("Recorded", func(t *testing.T) { testRecorded(t, c) })
 	t.Run("Install", func(t *testing.T) { testInstall(t, c) })
 	t.Run("Instances", func(t *testing.T) { testInstances(t, c) })

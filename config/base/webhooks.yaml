@@ -63,7 +63,8 @@ webhooks:
     namespaceSelector:
       matchLabels:
         kubernetes.io/metadata.name: argocd
-    # What does not match never needs a running webhook. All that the webhook has a word for must match (config/cluster_test.go).
+    # What does not match never needs a running webhook. All that the webhook would deny must match, and so must
+    # all that it would warn a person of (config/cluster_test.go).
     matchConditions:
       # Argo CD writes status and operation through the same resource. Automatic syncs can be stopped at any time.
       - name: spec-changes
@@ -81,6 +82,31 @@ webhooks:
       - name: not-a-diff
         expression: >-
           !(request.?dryRun.orValue(false) && request.?options.?fieldManager.orValue('') == 'argocd-controller')
+      # The next two conditions let the platform install and upgrade itself while no pod is ready. The webhook would
+      # not deny these writes, so claiming either field manager gains nothing.
+      # apl-operator writes spec.source, which is either that of an app that has not moved, or ignored by Argo CD.
+      - name: not-the-operators-source
+        expression: >-
+          !(request.?options.?fieldManager.orValue('') == 'apl-operator' && has(object.spec.source) && !has(object.spec.sourceHydrator) &&
+          (has(object.spec.sources) ?
+          oldObject != null && object.spec.?sources == oldObject.spec.?sources && object.spec.?destination == oldObject.spec.?destination :
+          oldObject == null || !has(oldObject.spec.sources)))
+      # The root app applies an Application in the form that migrate writes: the chart with its two value files, then the values repo.
+      - name: not-as-migrated
+        expression: >-
+          !(request.?options.?fieldManager.orValue('') == 'argocd-controller' &&
+          size(object.spec.?sources.orValue([])) == 2 && !has(object.spec.sourceHydrator) &&
+          (object.spec.?destination.?server.orValue('') == '') != (object.spec.?destination.?name.orValue('') == '') &&
+          [object.spec.sources[0]].all(chart, [object.spec.sources[1]].all(values,
+          [object.spec.?destination.?namespace.orValue('')].all(target, [chart.?helm.?releaseName.orValue('')].all(release,
+          target.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$') && !target.startsWith('team-') &&
+          release.matches('^[a-z0-9]([-a-z0-9]{0,51}[a-z0-9])?$') && object.metadata.?name.orValue('') == target + '-' + release &&
+          chart.all(key, key in ['repoURL', 'path', 'targetRevision', 'helm']) && chart.?path.orValue('') != '' &&
+          !chart.helm.exists(key, key in ['values', 'valuesObject', 'parameters', 'fileParameters', 'ignoreMissingValueFiles']) &&
+          chart.helm.?valueFiles.orValue([]) ==
+          ['managed', 'custom'].map(layer, '$values/env/values/' + target + '/' + release + '/values.' + layer + '.yaml') &&
+          values.all(key, key in ['repoURL', 'targetRevision', 'ref']) && values.?ref.orValue('') == 'values' &&
+          !values.repoURL.startsWith('oci://') && !values.repoURL.startsWith(chart.repoURL) && !chart.repoURL.startsWith(values.repoURL))))))
       # Platform apps have the label; others count when they read value files that are called as the platform's are.
       # The old object counts too: one update can drop both.
       - name: of-the-platform

@@ -128,7 +128,7 @@ func TestChartMatchesManifests(t *testing.T) {
 			}
 		})
 	}
-	both, defaults := []bool{false, true}, &config.Options{Image: image, Mode: "audit"}
+	both, defaults := []bool{false, true}, &config.Options{Image: image}
 	compare("", defaults, nil)
 	for _, mode := range config.Modes() {
 		for _, certManager := range both {
@@ -207,7 +207,7 @@ imagePullSecrets: [{name: "123"}]
 nodeSelector: {infra: "true", removed: null}
 tolerations: [{key: infra, operator: Exists}]`, "image.tag=")
 	for name, container := range map[string]string{
-		"apl-webhook": `{args: [--mode=$(MODE), '--host="a": {{ b }} #c'], env: [{name: MODE, value: audit}, {name: GOMEMLIMIT, value: 1382MiB}],
+		"apl-webhook": `{args: [--mode=$(MODE), '--host="a": {{ b }} #c'], env: [{name: MODE, value: enforce}, {name: GOMEMLIMIT, value: 1382MiB}],
 			resources: {requests: {cpu: 1, memory: 128Mi}, limits: {memory: 1.5Gi}}}`,
 		"apl-controller": `{env: [{name: TMPDIR, value: /tmp}, {name: GOMEMLIMIT, value: 1800MiB}], resources: {limits: {memory: 2000Mi}}}`,
 	} {

@@ -72,7 +72,11 @@ func testReleasedValues(t *testing.T, releasedDir string) {
 	installed := renderValues(t, changed)
 	eachLeaf(readValues(t, releasedDir+"values.yaml"), nil, func(parents []string, key string, released any) {
 		name := strings.Join(append(parents, key), ".")
-		if diff := cmp.Diff(released, kubefields.NestedMap(defaults, parents...)[key]); diff != "" {
+		want := released
+		if name == "mode" { // The released default, audit, blocked no Application.
+			want = "enforce"
+		}
+		if diff := cmp.Diff(want, kubefields.NestedMap(defaults, parents...)[key]); diff != "" {
 			t.Errorf("the default of %s has changed (-released +now):\n%s", name, diff)
 		}
 		values := readValues(t, releasedDir+"changed.yaml")

@@ -38,7 +38,7 @@ func containerOf(all objects, name string) any {
 func TestValuesOfBothPrograms(t *testing.T) {
 	all := render(t, "webhook:"+podValues+"controller:"+podValues, "")
 	for name, own := range map[string]struct{ variable, label, annotation string }{
-		"apl-webhook":    {variable: "{name: MODE, value: audit}", annotation: "kubectl.kubernetes.io/default-container: webhook"},
+		"apl-webhook":    {variable: "{name: MODE, value: enforce}", annotation: "kubectl.kubernetes.io/default-container: webhook"},
 		"apl-controller": {variable: "{name: TMPDIR, value: /tmp}", label: "app.kubernetes.io/part-of: kubectl-apl"},
 	} {
 		spec := kubefields.NestedMap(all["Deployment "+name+"/"+name], "spec")

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -97,6 +98,23 @@ func TestUpgradeThroughTheReleases(t *testing.T) {
 	}
 	for _, namespace := range []string{"apl-controller", "apl-submissions", "apl-webhook"} {
 		r.wantPhase(namespace, corev1.NamespaceActive)
+	}
+
+	t.Log("--reuse-values keeps the old default mode, the manual's flag takes the new one, and a mode that was set stays")
+	r.wantMode("audit")
+	r.helm("upgrade", "apl", chartDir, "--reset-then-reuse-values")
+	r.wantMode("enforce")
+	r.helm(upgrade("mode=audit")...)
+	r.helm("upgrade", "apl", chartDir, "--reset-then-reuse-values")
+	r.wantMode("audit")
+}
+
+func (r release) wantMode(want string) {
+	r.t.Helper()
+	deployment, err := r.Client.AppsV1().Deployments("apl-webhook").Get(r.t.Context(), "apl-webhook", metav1.GetOptions{})
+	check(r.t, err)
+	if env := deployment.Spec.Template.Spec.Containers[0].Env; !slices.Contains(env, corev1.EnvVar{Name: "MODE", Value: want}) {
+		r.t.Errorf("want the mode %s, got %v", want, env)
 	}
 }
 

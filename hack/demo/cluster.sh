@@ -38,9 +38,9 @@ title "On a platform, Argo CD now applies the files, and apl-controller gives th
 run 0 kubectl apply --server-side --field-manager=argocd-controller -f env/manifests/namespaces/argocd/applications
 run 0 kubectl apl schema publish --repo .
 
-# The webhook learns of the schemas through a watch. After a minute, the next step shows what is wrong.
+# The webhook learns of the schemas through a watch, and denies all values until then. After a minute, the next steps show what is wrong.
 tries=60
-while [ "$tries" -gt 0 ] && kubectl apply --dry-run=server -f ../invalid-value.yaml >/dev/null 2>&1; do
+while [ "$tries" -gt 0 ] && ! kubectl apply --dry-run=server -f ../valid-value.yaml >/dev/null 2>&1; do
 	tries=$((tries - 1))
 	sleep 1
 done

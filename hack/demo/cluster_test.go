@@ -65,11 +65,11 @@ func startWebhook(ctx context.Context, t *testing.T, cluster *testcluster.Cluste
 	t.Helper()
 	freePort := func() string { return strconv.Itoa(testcluster.FreePort(t)) }
 	port := freePort()
-	manifests := fixture.Must(config.Manifests(config.Options{Mode: "enforce"}))
+	manifests := fixture.Must(config.Manifests(config.Options{}))
 	cluster.Install(t, manifests)
 	cluster.Webhooks(t, manifests, "https://127.0.0.1:"+port, nil)
 
-	webhook := exec.CommandContext(ctx, "../../bin/apl-webhook", "--mode", "enforce", "--host", "127.0.0.1", "--trust-delay", "1s",
+	webhook := exec.CommandContext(ctx, "../../bin/apl-webhook", "--host", "127.0.0.1", "--trust-delay", "1s",
 		"--webhook-bind-address", "127.0.0.1", "--webhook-port", port,
 		"--health-address", "127.0.0.1:"+freePort(), "--metrics-address", "127.0.0.1:"+freePort())
 	webhook.Env = []string{"KUBECONFIG=" + kubeconfig}

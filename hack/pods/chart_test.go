@@ -53,7 +53,9 @@ func (p *platform) enforceWhileWriting() {
 			}
 			writes++
 			app := fmt.Sprintf(inline, "busy", p.charts.URL, fmt.Sprint("replicas: ", writes))
-			if out, err := p.try(app, operatorApply+"\n"+fmt.Sprintf(submit, "busy", writes)); err != nil {
+			// The webhook is not asked about the operator's write, but about a person's.
+			const apply = "cat >app.yaml; kubectl apply --server-side --force-conflicts --dry-run=server -f app.yaml; <app.yaml " + operatorApply
+			if out, err := p.try(app, apply+"\n"+fmt.Sprintf(submit, "busy", writes)); err != nil {
 				failed = errors.Join(failed, fmt.Errorf("write %d: %w: %s", writes, err, out))
 			}
 		}

@@ -42,14 +42,13 @@ func NewCmdWebhookManifests(streams cli.Streams) *cobra.Command {
 	f := c.Define(run, &cobra.Command{
 		Use:   "manifests [--mode MODE] (--image IMAGE | --policy)",
 		Short: "Print the manifests of apl-webhook, for kubectl apply -f -",
-		Long: `Prints the objects that install apl-webhook. Start with --mode audit, which
-refuses no Application. Submissions are enforced in every mode.`,
-		Example: `  # Install the webhook, and refuse no Application yet
-  kubectl apl webhook manifests --mode audit --image a.test/apl:v1 |
-    kubectl apply -f -
+		Long: `Prints the objects that install apl-webhook. It denies bad Applications, unless
+--mode is warn or audit. Submissions are enforced in every mode.`,
+		Example: `  # Install the webhook
+  kubectl apl webhook manifests --image a.test/apl:v1 | kubectl apply -f -
 
   # Enforce the order of value files without a webhook
-  kubectl apl webhook manifests --mode enforce --policy | kubectl apply -f -`,
+  kubectl apl webhook manifests --policy | kubectl apply -f -`,
 		Args: cli.ExactArgs(),
 	})
 	f.StringVar(&options.Mode, "mode", config.Modes()[0], "what a violation in an Application does: "+strings.Join(config.Modes(), ", "))

@@ -5,9 +5,9 @@ image:
   # The default is the chart's appVersion. Quote a tag that looks like a number, or use --set-string.
   tag: ""
 
-# What the webhook does with an Application that violates a rule: audit records it, warn also shows it to the client,
-# enforce denies it. Submissions are enforced in every mode.
-mode: audit
+# What the webhook does with an Application that violates a rule: enforce denies it, warn shows it to the client,
+# and audit only records it. Submissions are enforced in every mode.
+mode: enforce
 
 # Turn this off to install into namespaces that exist: apl-webhook, apl-submissions and apl-controller. Namespaces that
 # the release already has then stay, and are never deleted. Argo CD cannot tell, so there all three are applied and kept.

@@ -16,8 +16,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 )
 
-// admission shows that a refused Application does not stop the others of the root app's folder. It starts with inline
-// apps and a paused operator, and leaves a broken platform.
+// admission installs the webhook, and shows that a refused Application does not stop the others of the root app's folder.
+// It starts with inline apps and a paused operator, and leaves a broken platform.
 func (p *platform) admission() {
 	t := p.t
 	p.run(migrate + " && kubectl-apl bootstrap --repo values")
@@ -26,15 +26,9 @@ func (p *platform) admission() {
 	// By default Argo CD retries a failed sync for minutes before it reads the next commit.
 	p.patch(argocd.RootApp, `{"spec":{"syncPolicy":{"retry":{"limit":0}}}}`)
 
-	manifests := func(flags string) []byte {
-		p.run("kubectl-apl webhook manifests " + flags + " >manifests.yaml")
-		return p.read(filepath.Join(p.dir, "manifests.yaml"))
-	}
-	port, installed := p.freePort(), manifests("")
-	p.Install(t, installed)
-	p.Webhooks(t, installed, "https://localhost:"+port, nil)
-	webhook := p.serve("apl-webhook --mode enforce --namespace apl-webhook --host localhost --webhook-bind-address 127.0.0.1 --trust-delay 1s --webhook-port " + port +
-		" --health-address 127.0.0.1:" + p.freePort() + " --metrics-address 127.0.0.1:" + p.freePort())
+	webhook := p.installFromValuesRepo()
+	webhook.wantDown()
+	webhook.start()
 	p.edit("docs-wiki", "releaseName: wiki", "releaseName: wiki\n      ignoreMissingValueFiles: true")
 	p.refusedAlone("enforcing", "denied the request")
 
@@ -42,11 +36,27 @@ func (p *platform) admission() {
 	_, err := p.apps.Patch(t.Context(), "observe-telemetry", types.JSONPatchType, []byte(escape), metav1.PatchOptions{})
 	p.check(contains(fmt.Sprint(err), "reverting to inline values disables the custom file"))
 
-	p.check(webhook.Kill())
+	webhook.stop()
 	p.refusedAlone("down", "failed calling webhook")
 
-	p.Install(t, manifests("--policy")) // the API server asks policies before webhooks
+	p.run("kubectl-apl webhook manifests --policy >policy.yaml")
+	p.Install(t, p.read(filepath.Join(p.dir, "policy.yaml"))) // the API server asks policies before webhooks
 	p.refusedAlone("policy", "ValidatingAdmissionPolicy")
+}
+
+// installFromValuesRepo installs our chart as the manual's first choice does, with its defaults. No pod is ready afterwards.
+func (p *platform) installFromValuesRepo() *webhookPod {
+	p.Namespace(p.t, "apl-secrets")
+	webhook := p.newWebhookPod()
+	webhook.copyChart("project")
+	p.run("cd project; git init -q -b main; git add -A; git commit -qm Start; git tag v1")
+	application := p.chartApplication("file://" + p.dir + "/project")
+	p.check(os.WriteFile(filepath.Join(p.dir, "values", applicationFile("apl")), []byte(application), 0o600))
+	p.run("cd values; git add -A; git commit -qm 'Install the webhook'")
+	p.push()
+	p.awaitChart()
+	p.waitUntilSynced()
+	return webhook
 }
 
 // refusedAlone pushes a label for the bad Application's neighbour, which must arrive while the bad one is refused.

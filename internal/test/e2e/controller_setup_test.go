@@ -13,14 +13,11 @@ import (
 	"testing"
 	"time"
 
-	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/dynamic"
-	"k8s.io/client-go/tools/clientcmd"
-	"k8s.io/client-go/tools/clientcmd/api"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
 )
@@ -41,6 +38,7 @@ type unattended struct {
 	nextGit     *gitserver.Server // empty, until the values repo moves there
 	metrics     string            // the controller's address
 	controller  *os.Process
+	webhook     *webhookPod
 	beforeMove  map[string]*unstructured.Unstructured
 }
 
@@ -88,12 +86,11 @@ func (u *unattended) registerRepo(name string) {
 
 func (u *unattended) installWebhook() {
 	u.run("kubectl-apl webhook manifests >webhook.yaml")
-	port, health, manifests := u.freePort(), u.freePort(), u.read(filepath.Join(u.dir, "webhook.yaml"))
+	manifests := u.read(filepath.Join(u.dir, "webhook.yaml"))
+	u.webhook = u.newWebhookPod()
 	u.Install(u.t, manifests)
-	u.Webhooks(u.t, manifests, "https://localhost:"+port, nil)
-	u.serve("env KUBECONFIG=" + u.login("apl-webhook", "apl-webhook") + " apl-webhook --mode enforce --namespace apl-webhook" +
-		" --host localhost --webhook-bind-address 127.0.0.1 --trust-delay 1s --webhook-port " + port + " --health-address 127.0.0.1:" + health + " --metrics-address 127.0.0.1:" + u.freePort())
-	u.eventually(func() error { _, err := get(u.t.Context(), "http://127.0.0.1:"+health+"/readyz"); return err })
+	u.Webhooks(u.t, manifests, "https://127.0.0.1:"+u.webhook.port, nil)
+	u.webhook.start()
 }
 
 func (u *unattended) installController() {
@@ -112,7 +109,7 @@ func (u *unattended) startController(flags string) {
 	pod := deployment.Spec.Template.Spec
 	u.metrics = "127.0.0.1:" + u.freePort()
 	u.controller = u.serve(fmt.Sprintf(`env -i PATH= TMPDIR="$PWD/tmp" KUBECONFIG=%s "$(command -v %s)" %s`,
-		u.login(deployment.Namespace, pod.ServiceAccountName), filepath.Base(pod.Containers[0].Command[0]), strings.Join(pod.Containers[0].Args, " ")) +
+		u.AccountKubeconfig(t, deployment.Namespace, pod.ServiceAccountName), filepath.Base(pod.Containers[0].Command[0]), strings.Join(pod.Containers[0].Args, " ")) +
 		` --work-dir "$PWD/work" --metrics-address ` + u.metrics + " --health-address 127.0.0.1:" + u.freePort() + " " + flags + " 2>controller.log")
 	t.Cleanup(func() { t.Logf("apl-controller:\n%s", u.log()) })
 	u.eventually(func() error {
@@ -121,18 +118,6 @@ func (u *unattended) startController(flags string) {
 		}
 		return nil
 	})
-}
-
-// login returns a kubeconfig with a token of a service account.
-func (u *unattended) login(namespace, account string) string {
-	token, err := u.Client.CoreV1().ServiceAccounts(namespace).CreateToken(u.t.Context(), account, &authenticationv1.TokenRequest{}, metav1.CreateOptions{})
-	u.check(err)
-	config, err := clientcmd.LoadFromFile(u.Kubeconfig(u.t))
-	u.check(err)
-	config.AuthInfos[config.Contexts[config.CurrentContext].AuthInfo] = &api.AuthInfo{Token: token.Status.Token}
-	file := filepath.Join(u.dir, account+".kubeconfig")
-	u.check(clientcmd.WriteToFile(*config, file))
-	return file
 }
 
 func (u *unattended) createSecret(namespace, name string, labels map[string]string, data map[string][]byte) {

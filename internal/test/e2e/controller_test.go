@@ -85,6 +85,9 @@ func TestController(t *testing.T) {
 			defer u.logControllerIfFailed()
 			stage.run()
 		})
+		if stage.name == "Upgrade" { // A process that a stage starts would end with that stage.
+			u.webhook.start()
+		}
 	}
 
 	for name, events := range lives {
@@ -195,7 +198,7 @@ func (u *unattended) enableApp() {
 func (u *unattended) submit() {
 	const path = "env/values/docs/wiki/values.custom.yaml"
 	before, custom := u.git.Head(u.t), u.git.File(u.t, path)
-	asOwner := "KUBECONFIG=" + u.login("docs", "owner") + " kubectl-apl "
+	asOwner := "KUBECONFIG=" + u.AccountKubeconfig(u.t, "docs", "owner") + " kubectl-apl "
 	read := u.run(asOwner + "submit docs/wiki --current")
 	_, text, _ := strings.Cut(read, "\n") // The first line names the version.
 	if diff := cmp.Diff(custom, text); diff != "" {

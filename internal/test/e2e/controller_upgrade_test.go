@@ -29,9 +29,12 @@ type upgradeResult struct {
 	hookSaw  string   // the chart of hookApp when its post hook ran
 }
 
-// upgrade changes the chart and the values of every app, while the root app is slow.
+// upgrade changes the chart and the values of every app, while the root app is slow and the enforcing webhook is not ready.
+// It leaves the webhook stopped.
 func (u *unattended) upgrade() {
+	u.webhook.stop()
 	result := u.upgradeTo(firstVersion, "v7.0.0")
+	u.webhook.wantDown()
 	if len(result.mixtures) > 0 {
 		u.t.Errorf("new values on an old chart:\n%s", strings.Join(result.mixtures, "\n"))
 	}

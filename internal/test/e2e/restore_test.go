@@ -87,13 +87,16 @@ func TestRestore(t *testing.T) {
 }
 
 // TestReinstall installs a moved platform again, without preparing its repo. The guard has to keep git's old values away.
+// The webhook enforces, and is not ready until the end.
 func TestReinstall(t *testing.T) {
 	t.Parallel()
 	for name, takeNewValues := range map[string]func(*unattended){
 		"Command": func(u *unattended) { u.run("cd values; kubectl-apl reconcile --push --wait --charts ../platform") },
 		"Controller": func(u *unattended) {
-			u.run("kubectl-apl controller manifests --image registry.example.test/apl:v1 >controller.yaml; mkdir work tmp")
-			u.Install(u.t, u.read(filepath.Join(u.dir, "controller.yaml")))
+			// The guard also keeps the root app from installing our chart. So the webhook's configuration precedes the root app's writes.
+			u.Install(u.t, []byte(u.chartApplication(u.charts.URL)))
+			u.awaitChart()
+			u.run("mkdir work tmp")
 			u.startController("")
 		},
 	} {
@@ -139,6 +142,9 @@ func reinstall(t *testing.T, takeNewValues func(*unattended)) {
 	if strings.Contains(everSeen, "initdb") {
 		t.Errorf("the database has had its old setting:\n%s", everSeen)
 	}
+	u.awaitChart()
+	u.webhook.wantDown()
+	u.webhook.start()
 }
 
 // startAfterLoss starts an empty cluster, beside the repo of a lost one.
@@ -180,7 +186,8 @@ func (u *unattended) runWithKubectl(commands string) string {
 
 // makeLostRepo leaves in values/ the repo of a moved platform: two apps with overrides, and our chart as the manual installs it.
 func (u *unattended) makeLostRepo() {
-	u.check(os.CopyFS(filepath.Join(u.dir, "platform/config/charts/apl"), os.DirFS("../../../config/charts/apl")))
+	u.webhook = u.newWebhookPod()
+	u.webhook.copyChart("platform")
 	u.Install(u.t, []byte(clusterCRD))
 	u.write("platform/charts/keyval/templates/cluster.yaml", clusterTemplate)
 	u.run("rm values/.apl.yaml; mkdir values/env/databases; echo 'spec: {}' >values/" + databaseSettings)
@@ -203,11 +210,8 @@ func (u *unattended) makeLostRepo() {
 	}
 	u.write("live.json", phrase.JSON(map[string]any{"apiVersion": "v1", "kind": "List", "items": live}))
 
-	page := string(u.read("../../../docs/guide/deploy.md"))
-	_, ourChart, _ := strings.Cut(page, "```yaml\n")
-	ourChart, _, _ = strings.Cut(ourChart, "```")
 	u.run("cd values; kubectl-apl migrate -f ../live.json --charts ../platform --backup none --values-revision main --values-repo-url " + lostRepo)
-	u.write("values/"+applicationFile("apl"), strings.ReplaceAll(ourChart, "https://git.example.com/platform/kubectl-apl.git", u.charts.URL))
+	u.write("values/"+applicationFile("apl"), u.chartApplication(u.charts.URL))
 	u.write("values/env/values/docs/db/values.custom.yaml", "persistence: {size: 20Gi}\n")
 	u.write("values/env/values/docs/wiki/values.custom.yaml", "search: {enabled: true}\n")
 	u.run("cd values; git add -A; git commit -qm 'Override values'; kubectl-apl validate --charts ../platform")

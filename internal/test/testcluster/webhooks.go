@@ -53,12 +53,12 @@ func (c *Cluster) Webhooks(t testing.TB, manifests []byte, url string, caBundle 
 	if !installed {
 		t.Fatal("the manifests hold no ValidatingWebhookConfiguration")
 	}
-	c.awaitWebhooks(t)
+	c.AwaitWebhooks(t)
 }
 
-// awaitWebhooks waits until the API server has loaded all webhooks. The server loads them in order, so this method adds
+// AwaitWebhooks waits until the API server has loaded all webhooks. The server loads them in order, so this method adds
 // an unreachable canary webhook last, and polls until the canary takes effect.
-func (c *Cluster) awaitWebhooks(t testing.TB) {
+func (c *Cluster) AwaitWebhooks(t testing.TB) {
 	t.Helper()
 	const patience, pause = time.Minute, 20 * time.Millisecond
 	label := map[string]string{"testcluster": "canary"}
