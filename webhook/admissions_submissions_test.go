@@ -162,7 +162,7 @@ func submissionCases(t *testing.T, cluster *testcluster.Cluster) []admissionCase
 	create("an app that .apl.yaml leaves out", ada, "moves next year", "", configMap("legacy/web", "a: 1\n"))
 	create("a chart without a schema", ada, "", "schema", configMap("plain/web", "a: 1\n"))
 	create("a version that nobody published: the nearest one judges", ada, "(values-schema)", "closest", configMap("newer/web", "replicas: many\n"))
-	create("a chart that nobody published", ada, "", "cannot validate the values", configMap("unknown/web", "replicas: many\n"))
+	create("a chart that nobody published", ada, "kubectl apl schema publish", "", configMap("unknown/web", "replicas: 2\n"))
 	create("an app that is not moved yet", ada, "", "no effect yet", configMap("unmoved/web", "replicas: 2\n"))
 	create("who may not patch the app's Application", eve, `"eve" may not submit values for docs/web`, "", configMap("docs/web", "replicas: 2\n"))
 	create("who may not hears nothing of the app", eve, `"eve" may not submit values for nowhere/web`, "", configMap("nowhere/web", "replicas: 2\n"))

@@ -89,7 +89,7 @@ func TestRun(t *testing.T) {
 		t.Errorf("values of an app that there is not: %v", err)
 	}
 	cluster.Create(t, "", wiki())
-	eventually(t, "values of a chart that nobody published are allowed", func() error { return submit(cluster, "replicas: "+planted+"\n") })
+	eventually(t, "values of a chart that nobody published are denied", func() error { return refused(submit(cluster, "replicas: 2\n"), "schema publish") })
 	configMaps := cluster.Client.CoreV1().ConfigMaps(r.options.Namespace)
 	published, err := configMaps.Create(t.Context(), publish(t), metav1.CreateOptions{})
 	if err != nil {
