@@ -153,8 +153,8 @@ compare() (
 	export KUBECTL_APL_RESULT_FILE="$tmp/result"
 	name_base "$1"
 	set -- -o "$2"
-	case "$APL_ARGS $APL_DIFF_ARGS" in *--fail-on*) ;; *) APL_FAIL_ON=${APL_FAIL_ON:-harm} ;; esac
-	[ -z "$APL_FAIL_ON" ] || set -- "--fail-on=$APL_FAIL_ON" "$@"
+	case "$APL_ARGS $APL_DIFF_ARGS" in *--fail-on*) fail_on=$APL_FAIL_ON ;; *) fail_on=${APL_FAIL_ON:-harm} ;; esac
+	[ -z "$fail_on" ] || set -- "--fail-on=$fail_on" "$@"
 	if forks_at_base "$branch"; then
 		set -- "--base=$branch" --merge-base "$@"
 	elif [ "$(in_clone rev-parse --quiet --verify "$branch")" = "$base" ]; then # The clone lacks the history between the two.
