@@ -64,8 +64,8 @@ webhooks:
     namespaceSelector:
       matchLabels:
         kubernetes.io/metadata.name: argocd
-    # What does not match never needs a running webhook. All that the webhook would deny must match, and so must
-    # all that it would warn a person of (config/cluster_test.go).
+    # What does not match never needs a running webhook. Every write that adds a violation must match, and so must
+    # all that the webhook would warn a person of (config/cluster_test.go).
     matchConditions:
       # Argo CD writes status and operation through the same resource. Automatic syncs can be stopped at any time.
       - name: spec-changes
@@ -83,8 +83,8 @@ webhooks:
       - name: not-a-diff
         expression: >-
           !(request.?dryRun.orValue(false) && request.?options.?fieldManager.orValue('') == 'argocd-controller')
-      # The next two conditions let the platform install and upgrade itself while no pod is ready. The webhook would
-      # not deny these writes, so claiming either field manager gains nothing.
+      # The next two conditions let the platform install and upgrade itself while no pod is ready. These writes
+      # add no violation, so claiming either field manager gains nothing.
       # apl-operator writes spec.source, which is either that of an app that has not moved, or ignored by Argo CD.
       - name: not-the-operators-source
         expression: >-
