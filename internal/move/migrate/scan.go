@@ -71,8 +71,8 @@ func (d *decision) scanRendered(ctx context.Context, custom *values.Document, ab
 	)
 	for i := range found {
 		if f := &found[i]; loaded == nil && f.Severity == finding.Error {
-			f.Message = "generated value, and no chart to tell whether it reaches a Secret"
-			f.Next += "; or pass --charts DIR"
+			f.Message = "the value looks generated, and the chart that shows whether it reaches a Secret is not available"
+			f.Next = "pass --charts DIR, or run the command while the chart's host can be reached; if the value is a secret, " + f.Next
 		}
 	}
 	d.addSecrets(found)

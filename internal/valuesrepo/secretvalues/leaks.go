@@ -88,16 +88,28 @@ func MayLeak(detector *secret.Detector, a inventory.App, inGit InGit) Leaks {
 	}
 }
 
-// WithoutChart narrows the result of MayLeak if no chart can tell which values reach a Secret. It leaves out only those that are
-// known to be none: a duration, such as 8760h0m0s, and a checksum.
+// WithoutChart narrows the result of MayLeak if no chart can tell which values reach a Secret.
 func (l Leaks) WithoutChart() Leaks {
-	mayBeSecret := func(v marker.Value) bool {
-		_, err := time.ParseDuration(v.Text())
-		isDuration := err == nil
-		isChecksum := strings.Contains(v.Path[len(v.Path)-1].Key, "checksum")
-		return !isDuration && !isChecksum
-	}
 	return Leaks{Managed: group.Where(l.Managed, mayBeSecret), Custom: group.Where(l.Custom, mayBeSecret)}
+}
+
+// percentEscape matches an encoded character of a URL. Without it, https%3A%2F%2Fconsole has no part that looks generated.
+var percentEscape = regexp.MustCompile(`%[0-9A-F]{2}`)
+
+// mayBeSecret reports whether a generated-looking value can be a secret, judged by its form alone. That is false for a duration such
+// as 8760h0m0s, a checksum, an image with a digest, and the name of a setting such as s3ForcePathStyle.
+func mayBeSecret(v marker.Value) bool {
+	text := v.Text()
+	tokens := tokensOf(percentEscape.ReplaceAllString(text, " "))
+	if v.IsKey {
+		const longestName = 19
+		return slices.ContainsFunc(tokens, func(token string) bool { return len(token) > longestName && strings.ContainsAny(token, "0123456789") })
+	}
+	_, err := time.ParseDuration(text)
+	isDuration := err == nil
+	isChecksum := strings.Contains(v.Path[len(v.Path)-1].Key, "checksum")
+	isImage := strings.Contains(text, "@sha256:") && len(strings.Fields(text)) == 1
+	return len(tokens) > 0 && !isDuration && !isChecksum && !isImage
 }
 
 // Confirm narrows the result of MayLeak to the values that reach a Secret. If the release does not render, all of them stay.
