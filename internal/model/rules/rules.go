@@ -55,7 +55,11 @@ func Lookup(id string) (Rule, bool) {
 }
 
 func find(id string) (Rule, bool) {
-	for _, r := range loaded() {
+	candidates := pageOfRule()[id]
+	if candidates == nil {
+		candidates = loaded
+	}
+	for _, r := range candidates() {
 		prefix, isFamily := strings.CutSuffix(r.ID, "<id>")
 		if r.ID == id || (isFamily && strings.HasPrefix(id, prefix)) {
 			return r, true
@@ -69,20 +73,42 @@ var data embed.FS
 
 var loaded = sync.OnceValue(load) //nolint:gochecknoglobals // read-only, and parsed on first use
 
-// load ignores errors: the files are embedded, and the tests check each of them.
+// pageOfRule maps each id to the rules of its file. Most commands look up a few rules, so they parse only those files.
+var pageOfRule = sync.OnceValue(indexPages) //nolint:gochecknoglobals // read-only, and built on first use
+
+func indexPages() map[string]func() []Rule {
+	pages := map[string]func() []Rule{}
+	files, _ := data.ReadDir("data")
+	for _, file := range files {
+		page := sync.OnceValue(func() []Rule { return loadPage(file.Name()) })
+		text, _ := data.ReadFile("data/" + file.Name())
+		for line := range strings.Lines(string(text)) {
+			if id, isID := strings.CutPrefix(line, "- id: "); isID {
+				pages[strings.TrimSpace(id)] = page
+			}
+		}
+	}
+	return pages
+}
+
 func load() (all []Rule) {
 	files, _ := data.ReadDir("data")
 	for _, file := range files {
-		text, _ := data.ReadFile("data/" + file.Name())
-		page, _ := values.DecodeObject(file.Name(), text)
-		entries, _ := page["rules"].([]any)
-		for _, e := range entries {
-			all = append(all, Rule{
-				ID: kubefields.NestedString(e, "id"), Topic: kubefields.NestedString(page, "topic"), Severity: kubefields.NestedString(e, "severity"),
-				Class:   kubefields.NestedString(e, "class"),
-				Meaning: kubefields.NestedString(e, "meaning"), Cause: kubefields.NestedString(e, "cause"), Fix: kubefields.NestedString(e, "fix"), Example: kubefields.NestedString(e, "example"),
-			})
-		}
+		all = append(all, loadPage(file.Name())...)
 	}
 	return all
+}
+
+// loadPage ignores errors: the files are embedded, and the tests check each of them.
+func loadPage(name string) (rules []Rule) {
+	text, _ := data.ReadFile("data/" + name)
+	page, _ := values.DecodeObject(name, text)
+	for _, e := range kubefields.Nested[[]any](page, "rules") {
+		field := func(key string) string { return kubefields.NestedString(e, key) }
+		rules = append(rules, Rule{
+			ID: field("id"), Topic: kubefields.NestedString(page, "topic"), Severity: field("severity"), Class: field("class"),
+			Meaning: field("meaning"), Cause: field("cause"), Fix: field("fix"), Example: field("example"),
+		})
+	}
+	return rules
 }

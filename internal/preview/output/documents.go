@@ -40,6 +40,10 @@ func documentsOf(ctx context.Context, c *rendered.Comparison, m *secrets.ValidMa
 			documents = append(documents, Document{Source: text.Source, Text: asDocument(text.Content)})
 			continue
 		}
+		hasKind := func(id manifest.ID) bool { return strings.Contains(text.Content, id.Kind) }
+		if len(options.Objects) > 0 && !slices.ContainsFunc(options.Objects, hasKind) {
+			continue
+		}
 		objects, err := manifest.Objects([]manifest.Text{text})
 		if err != nil {
 			return nil, err

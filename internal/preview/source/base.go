@@ -85,7 +85,7 @@ func (r *Repo) mergeBase(ctx context.Context, tip string) (string, error) {
 	case r.own.isShallow(ctx):
 		return "", fmt.Errorf("%q and HEAD have no common ancestor in this shallow clone; run git fetch --unshallow (in CI: fetch-depth: 0)", base)
 	default:
-		return "", fmt.Errorf("%q and HEAD have no common ancestor; check the name, or compare with its files: --base %[1]q --merge-base=false", base)
+		return "", fmt.Errorf("%q and HEAD have no common ancestor; check the name, or compare with its files: diff --base %[1]q --merge-base=false", base)
 	}
 }
 
@@ -100,7 +100,11 @@ func (r *Repo) IsAtEarlierCommit(ctx context.Context) bool {
 
 // behind returns nil if the work tree has all the commits that lead to tip.
 func (r *Repo) behind(ctx context.Context, tip string) (*Behind, error) {
-	args := slices.Concat([]string{"rev-list", "--count", tip, "--not"}, r.own.heads(ctx), []string{"--"})
+	heads := r.own.heads(ctx)
+	if slices.Contains(heads, tip) {
+		return nil, nil
+	}
+	args := slices.Concat([]string{"rev-list", "--count", tip, "--not"}, heads, []string{"--"})
 	out, err := r.own.git.Line(ctx, args...)
 	if err != nil {
 		return nil, err
