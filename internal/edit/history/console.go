@@ -57,7 +57,7 @@ func (p *player) findConsoleUsers(ctx context.Context, n *node) {
 		p.followed[edit.id] = true
 	}
 	if upgrade := n.upgradeCause(); upgrade != nil && cause == Platform {
-		p.creditUpgrade(ctx, n, upgrade)
+		n.creditUpgrade(upgrade)
 	}
 	p.updateWithoutName = ""
 	if !hasNamed {
@@ -76,14 +76,11 @@ func (p *player) findConsoleUsers(ctx context.Context, n *node) {
 }
 
 // creditUpgrade puts the commit that has set the platform's version first among those that a node follows.
-func (p *player) creditUpgrade(ctx context.Context, n, upgrade *node) {
+func (n *node) creditUpgrade(upgrade *node) {
 	setting := newSetting(upgrade.id, upgrade.author, upgrade.subject())
 	setting.SetsVersion = true
 	n.follows = slices.DeleteFunc(n.follows, func(s Setting) bool { return s.Earlier || strings.HasPrefix(upgrade.id, s.Commit) })
 	n.follows = slices.Insert(n.follows, 0, setting)
-	if p.onlySetsVersion(ctx, upgrade) {
-		n.revert = upgrade.id
-	}
 }
 
 // wasFollowed reports whether an earlier update of the app came after a commit of the settings.

@@ -199,11 +199,10 @@ func TestUndoOfThePlatform(t *testing.T) {
 	c := moved(t, "a: 1", "{}")
 	c.console("ida", "env/settings/otomi.yaml", "spec: {version: v1}")
 	upgrade := c.console("ann", "env/settings/otomi.yaml", "spec: {version: v2}")
-	cause := c.Git(t, "rev-parse", "HEAD")[:10]
 	c.commit("apl-controller", upgrade, managed, "a: 2", application, chartAt("v2"))
 	whole := c.report("").Entries[0]
-	if phrase.JSON(whole.Chart) != `[{"path":"targetRevision","before":{"value":"v1"},"after":{"value":"v2"}}]` || !strings.HasSuffix(whole.Undo.String(), cause) {
-		t.Errorf("want the new chart, and a revert of the settings; got %s", phrase.JSON(whole))
+	if phrase.JSON(whole.Chart) != `[{"path":"targetRevision","before":{"value":"v1"},"after":{"value":"v2"}}]` {
+		t.Errorf("want the new chart; got %s", phrase.JSON(whole))
 	}
 	if undo := c.report("a").Entries[0].Undo; undo.String() != "kubectl apl values shop/web --set a=1 --write" {
 		t.Errorf("one key is undone by %q", undo)
@@ -215,10 +214,8 @@ func TestAnUpgradeIsCreditedToItsVersion(t *testing.T) {
 	const version = "env/settings/otomi.yaml"
 	for name, test := range map[string]struct {
 		settings string // as Ann leaves them; "" if she changes nothing
-		reverts  bool
 	}{
-		"she only raises the version":   {settings: "spec: {version: v2}", reverts: true},
-		"she changes more":              {settings: "spec: {version: v2, isMultitenant: false}"},
+		"she raises the version":        {settings: "spec: {version: v2}"},
 		"the version was set elsewhere": {},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -227,12 +224,35 @@ func TestAnUpgradeIsCreditedToItsVersion(t *testing.T) {
 			if test.settings != "" {
 				c.console("ann", version, test.settings)
 			}
-			raised := c.Git(t, "rev-parse", "HEAD")[:10]
 			c.commit("apl-controller", c.console("bob", "env/apps/harbor.yaml", "spec: {enabled: true}"), managed, "a: 2", application, chartAt("v2"))
 			entry := c.report("").Entries[0]
 			isCredited := entry.Follows[0].SetsVersion && entry.Follows[0].User == "ann"
-			wantUndo := map[bool]string{true: "git revert " + raised}[test.reverts]
-			if isCredited != (test.settings != "") || entry.Undo.String() != wantUndo {
+			if isCredited != (test.settings != "") {
+				t.Errorf("got %s", phrase.JSON(entry))
+			}
+		})
+	}
+}
+
+// TestAnUpgradeHasNoUndo is case RI2: the earlier operator would read the migrated settings, and delete apps.
+func TestAnUpgradeHasNoUndo(t *testing.T) {
+	const version = "env/settings/otomi.yaml"
+	for name, test := range map[string]struct {
+		author     string
+		files      []string
+		isReverted bool
+	}{
+		"the controller follows an upgrade":         {author: "apl-controller", files: []string{managed, "a: 2", application, chartAt("v2")}},
+		"one commit has the version and the charts": {author: "Pat", files: []string{version, "spec: {version: v2}", application, chartAt("v2")}},
+		"a person pins only this chart":             {author: "Pat", files: []string{application, chartAt("v2")}, isReverted: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := moved(t, "a: 1", "{}")
+			c.console("ida", version, "spec: {version: v1}")
+			c.commit(test.author, "Upgrade", test.files...)
+			entry := c.report("").Entries[0]
+			warns := strings.Contains(entry.UndoNote, "delete apps with their data")
+			if (entry.Undo != "") != test.isReverted || warns == test.isReverted {
 				t.Errorf("got %s", phrase.JSON(entry))
 			}
 		})

@@ -28,8 +28,6 @@ type node struct {
 	changes    []change // sorted by path
 	unreadable []string
 	follows    []Setting
-	// revert is the commit of the settings whose revert undoes this upgrade and nothing else, or "".
-	revert string
 	// written holds the changed values with their neighbours, for the search for secrets.
 	written map[string]any
 	// pairs caches the pairs of the items of each changed list, by its key.
@@ -41,6 +39,8 @@ type parent struct {
 	node    *node
 	number  int // its place among the parents of the commit, from 1
 	differs pathSet
+	// hasOtherVersion is true if the node sets another version of the platform than this parent has.
+	hasOtherVersion bool
 }
 
 func (p parent) state() *state {

@@ -15,6 +15,11 @@ import (
 // maxNamed limits the keys that a note names.
 const maxNamed = 3
 
+// upgradeNote takes the place of a command for an upgrade. For example, v7 deletes the settings of Keycloak, so v6.6 then finds
+// Keycloak disabled.
+const upgradeNote = "Do not set the platform's version back: an upgrade migrates the settings, and the earlier version can then " +
+	"delete apps with their data. Override the value that does harm, or upgrade to a version with a fix."
+
 // undo returns the command that undoes an entry of the history, and a note for the user. The command is "" if there is
 // none. A values command is preferred to git revert, because it is previewed and leaves other apps and later changes alone.
 func (h *History) undo(n *node, entry *Entry, changes []change, dir string) (command finding.Advice, note string) {
@@ -35,12 +40,11 @@ func (h *History) undo(n *node, entry *Entry, changes []change, dir string) (com
 		return finding.Command("kubectl apl rollback", target, "--push"), "This takes the whole app back to inline values."
 	case entry.Cause == Rollback:
 		return finding.Command("kubectl apl migrate", target, "--push"), ""
-	case n.revert != "": // This is an upgrade, and n.revert is the commit of the settings that caused it.
-		const note = "This takes all apps back to the earlier version. Preview it with diff --base before you push."
-		return revert.With(fmt.Sprintf("%.10s", n.revert)), note
+	case n.isUpgrade():
+		return "", upgradeNote
 	case entry.Cause == Platform:
 		// apl-controller would make a reverted commit again. An earlier edit of the settings is only a possible cause.
-		return "", "change the platform's settings or version back, in the console"
+		return "", "change the platform's settings back, in the console"
 	case n.mainline > 0: // The commit is a merge.
 		return revert.With("-m", strconv.Itoa(n.mainline), fmt.Sprintf("%.10s", n.id)), "This reverts the whole merge."
 	}

@@ -2,13 +2,11 @@ package history
 
 import (
 	"context"
-	"math"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // noteVersion keeps the platform's version, and the commit that has set it. A merge takes that commit from its parent.
@@ -21,6 +19,10 @@ func (p *player) noteVersion(ctx context.Context, n *node) {
 		}
 		n.state.version = kubefields.NestedString(settings, "spec", "version")
 	}
+	for i := range n.parents {
+		before := n.parents[i].state().version
+		n.parents[i].hasOtherVersion = before != "" && before != n.state.version
+	}
 	n.state.versionSetBy = n
 	for _, parent := range n.parents {
 		if before := parent.state(); before.version == n.state.version {
@@ -32,9 +34,8 @@ func (p *player) noteVersion(ctx context.Context, n *node) {
 
 // upgradeCause returns the commit that has set the version to which a node takes the app's chart, or nil.
 func (n *node) upgradeCause() *node {
-	isUpgrade := slices.ContainsFunc(n.chart, func(c Change) bool { return c.Path == "targetRevision" && c.Before != nil })
 	cause := n.state.versionSetBy
-	if !isUpgrade || cause == nil || cause.isCut {
+	if !n.changesRevision() || cause == nil || cause.isCut {
 		return nil
 	}
 	if !argocd.SameRevision(n.state.chart.TargetRevision, n.state.version) {
@@ -43,14 +44,16 @@ func (n *node) upgradeCause() *node {
 	return cause
 }
 
-// onlySetsVersion reports whether a commit changes nothing but the platform's version, so that a revert does no more.
-func (p *player) onlySetsVersion(ctx context.Context, n *node) bool {
-	// Without -m, git lists no file for a merge.
-	files, err := p.blobs.Git.Records(ctx, nil, "diff-tree", "-r", "-z", "--no-commit-id", "--name-only", n.id)
-	files = slices.DeleteFunc(files, func(file string) bool { return file == "" })
-	if err != nil || len(n.files) != 1 || !slices.Equal(files, []string{layout.SettingsFile}) {
-		return false
+// changesRevision reports whether a node takes the app's chart from one revision to another.
+func (n *node) changesRevision() bool {
+	return slices.ContainsFunc(n.chart, func(c Change) bool { return c.Path == "targetRevision" && c.Before != nil })
+}
+
+// isUpgrade reports whether a node sets another version of the platform, or is the commit in which the app follows one.
+func (n *node) isUpgrade() bool {
+	if n.cause() == Platform && n.changesRevision() {
+		return true
 	}
-	changed := values.Differences(p.readSettings(ctx, n.files[0].before), p.readSettings(ctx, n.files[0].after), math.MaxInt)
-	return len(changed) == 1 && changed[0].String() == "spec.version"
+	revertsTo := slices.IndexFunc(n.parents, func(p parent) bool { return p.number == n.mainline }) // It is -1 unless n is a merge.
+	return n.parents[max(revertsTo, 0)].hasOtherVersion
 }
