@@ -21,7 +21,7 @@ func (o *diffOptions) runPreview(ctx context.Context, repo *source.Repo, request
 	if o.base.helmfile == "" {
 		return preview.Run(ctx, repo, request)
 	}
-	core, err := source.OpenCore(ctx, o.base.helmfile, release.WithStage(o.Streams.During))
+	core, err := source.OpenCore(ctx, o.base.helmfile, request.Cluster.APIServer, release.WithStage(o.Streams.During))
 	if err != nil {
 		return nil, err
 	}

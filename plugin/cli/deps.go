@@ -22,7 +22,7 @@ func (c *Command) PlatformDeps(ctx context.Context, filenames []string, platform
 	deps := c.Deps()
 	deps.Cluster = c.ClientOrFiles
 	deps.Snapshot = Snapshot(filenames, c.ReadLiveFiles)
-	deps.Helmfile = platform.Source()
+	deps.Helmfile = platform.Source(filenames...)
 	deps.Repo = func() (*gitrepo.Repo, error) {
 		repo, err := c.OpenRepo()
 		return repo, c.WithCloneLine(ctx, err, filenames)

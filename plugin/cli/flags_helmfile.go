@@ -41,12 +41,12 @@ func (c *Command) CheckHelmfileFlags(names ...string) error {
 	return c.RequirePlatform(names...)
 }
 
-// Source returns p.read, or nil if none of the flags is set.
-func (p *PlatformFlags) Source() func(context.Context) (*release.Registry, migrate.Managed, error) {
+// Source returns a function that calls p.read, or nil if none of the flags is set. It takes the inputs of -f, which can have a recording.
+func (p *PlatformFlags) Source(filenames ...string) func(context.Context) (*release.Registry, migrate.Managed, error) {
 	if !p.Given() {
 		return nil
 	}
-	return p.read
+	return func(ctx context.Context) (*release.Registry, migrate.Managed, error) { return p.read(ctx, filenames) }
 }
 
 // RequirePlatform returns an error unless either --helmfile or all of the named flags are set.
@@ -60,9 +60,9 @@ func (c *Command) RequirePlatform(names ...string) error {
 
 // read returns the releases and their managed values. Without --helmfile, they come from --releases and --managed. Each
 // result is then nil if its flag is not set.
-func (p *PlatformFlags) read(ctx context.Context) (*release.Registry, migrate.Managed, error) {
+func (p *PlatformFlags) read(ctx context.Context, filenames []string) (*release.Registry, migrate.Managed, error) {
 	if p.Helmfile != "" {
-		return p.command.runHelmfile(ctx, p.Helmfile)
+		return p.command.runHelmfile(ctx, p.Helmfile, filenames)
 	}
 	p.command.warnIfManagedIsStale(ctx)
 	registry, err := ReadRegistry(p.Releases)

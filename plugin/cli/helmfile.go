@@ -10,20 +10,43 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/release"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
+	"github.com/kubectl-apl/kubectl-apl/internal/move/recording"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/helmfileinput"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// runHelmfile runs helmfile in the given checkout against the values repo. It returns the releases and managed values.
-func (c *Command) runHelmfile(ctx context.Context, dir string) (_ *release.Registry, _ release.Managed, err error) {
+// runHelmfile runs helmfile in the given checkout against the values repo. It returns the releases and managed values. It asks the
+// cluster only if helmfile cannot do without it, which depends on the platform's version and settings.
+func (c *Command) runHelmfile(ctx context.Context, dir string, filenames []string) (*release.Registry, release.Managed, error) {
 	if err := repotree.CheckFolder("helmfile", dir); err != nil {
 		return nil, release.Managed{}, err
 	}
+	recorded, err := recording.Read(filenames...)
+	if err != nil {
+		return nil, release.Managed{}, err
+	}
+	server := recorded.Known().APIServer
+	registry, managed, err := c.runHelmfileFor(ctx, dir, server, c.Warn)
+	if server.IsKnown() || !release.LacksAPIServer(err) {
+		return registry, managed, err
+	}
+	server, err = c.findAPIServer(ctx)
+	if err != nil {
+		return nil, release.Managed{}, finding.Errorf("--helmfile: %s, but %w", release.NeedsAPIServer, err)
+	}
+	return c.runHelmfileFor(ctx, dir, server, func(string, ...any) {}) // The first run has given the warnings.
+}
+
+// runHelmfileFor runs helmfile once, for a cluster with the given API server. That can be zero.
+func (c *Command) runHelmfileFor(
+	ctx context.Context, dir string, server release.APIServer, warn func(string, ...any),
+) (_ *release.Registry, _ release.Managed, err error) {
 	temp, err := os.MkdirTemp("", "kubectl-apl-env-") // private: MkdirTemp uses mode 0700
 	if err != nil {
 		return nil, release.Managed{}, fmt.Errorf("create a temporary folder: %w", err)
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(temp)) }()
-	envDir, err := c.envDir(temp)
+	envDir, err := c.envDir(temp, server, warn)
 	if err == nil {
 		envDir, err = filepath.Abs(envDir) // helmfile would resolve a relative path from helmfile.d
 	}
@@ -39,7 +62,7 @@ func (c *Command) runHelmfile(ctx context.Context, dir string) (_ *release.Regis
 }
 
 // envDir returns the user's ENV_DIR if it has values-repo.yaml. Otherwise it builds an ENV_DIR in the given folder.
-func (c *Command) envDir(temp string) (string, error) {
+func (c *Command) envDir(temp string, server release.APIServer, warn func(string, ...any)) (string, error) {
 	dir, err := FindRepo(c.Repo.Dir)
 	if err != nil {
 		return "", err
@@ -49,15 +72,26 @@ func (c *Command) envDir(temp string) (string, error) {
 		return "", err
 	}
 	defer repo.Close() //nolint:errcheck // nothing was written
-	if own, _ := c.Env.Lookup("ENV_DIR"); own != "" {
-		file := filepath.Join(own, helmfileinput.File)
-		if _, err := os.Stat(file); err == nil {
-			if err := helmfileinput.CheckCurrent(own, repo.FS()); err != nil {
-				c.Warn("using %s of ENV_DIR, but %v", file, err)
-			}
-			return own, nil
+	own, hasFile := c.ownEnvDir()
+	if hasFile {
+		if err := helmfileinput.CheckCurrent(own, repo.FS()); err != nil {
+			warn("using %s of ENV_DIR, but %v", filepath.Join(own, helmfileinput.File), err)
 		}
-		c.Warn("ENV_DIR has no %s; assembling it from %s", helmfileinput.File, filepath.Join(dir, "env"))
+		return own, nil
 	}
-	return temp, helmfileinput.Write(temp, repo.FS(), c.flagValue("values-repo-url"), c.flagValue("values-revision"), c.Warn)
+	if own != "" {
+		warn("ENV_DIR has no %s; assembling it from %s", helmfileinput.File, filepath.Join(dir, "env"))
+	}
+	fromCluster := helmfileinput.Cluster{URL: c.flagValue("values-repo-url"), Branch: c.flagValue("values-revision"), APIServer: server}
+	return temp, helmfileinput.Write(temp, repo.FS(), fromCluster, warn)
+}
+
+// ownEnvDir returns the user's ENV_DIR or "", and reports whether it has values-repo.yaml.
+func (c *Command) ownEnvDir() (dir string, hasFile bool) {
+	dir, _ = c.Env.Lookup("ENV_DIR")
+	if dir == "" {
+		return "", false
+	}
+	_, err := os.Stat(filepath.Join(dir, helmfileinput.File))
+	return dir, err == nil
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/release"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -55,6 +56,8 @@ type Cluster struct {
 	Filter *resourcefilter.Filter
 	// BuildOptions is kustomize.buildOptions, or nil if that is not known.
 	BuildOptions *string
+	// APIServer is zero if it is not known.
+	APIServer release.APIServer
 	// Definitions holds the places that have CRDs, best first.
 	Definitions []dryrun.Source
 }

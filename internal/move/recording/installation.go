@@ -18,6 +18,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/release"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 )
 
@@ -40,6 +41,8 @@ type Installation struct {
 	Filter *resourcefilter.Filter `json:",omitempty"`
 	// PodSecurity holds the levels of the namespaces that enforce one. The recordings of older versions lack it.
 	PodSecurity map[string]podsecurity.Level `json:",omitempty"`
+	// APIServer is zero if it could not be read, and in the recordings of older versions.
+	APIServer release.APIServer `json:",omitzero"`
 	// Unread has one message for each thing that could not be read.
 	Unread []string
 
@@ -49,7 +52,9 @@ type Installation struct {
 // ReadInstallation reads the Argo CD of a namespace and its cluster. What the user may not read is listed in Unread.
 func ReadInstallation(ctx context.Context, client *cluster.Client, namespace string, now time.Time) (*Installation, error) {
 	in := &Installation{Time: now.UTC().Truncate(time.Second), Namespace: namespace}
-	steps := []func(context.Context, *cluster.Client) error{in.readNamespaces, in.readProjects, in.readSecrets, in.readSettings, in.readDefinitions}
+	steps := []func(context.Context, *cluster.Client) error{
+		in.readNamespaces, in.readProjects, in.readSecrets, in.readSettings, in.readDefinitions, in.readAPIServer,
+	}
 	for _, read := range steps {
 		switch err := read(ctx, client); {
 		case errors.Is(err, cluster.ErrForbidden), errors.Is(err, cluster.ErrNotFound), errors.Is(err, cluster.ErrNoKind):
@@ -75,6 +80,11 @@ func (in *Installation) readNamespaces(ctx context.Context, client *cluster.Clie
 	}
 	slices.Sort(in.Namespaces)
 	return nil
+}
+
+func (in *Installation) readAPIServer(ctx context.Context, client *cluster.Client) (err error) {
+	in.APIServer, err = client.APIServer(ctx)
+	return err
 }
 
 // readProjects keeps only the rules of each project. Its roles can hold tokens.
@@ -184,6 +194,7 @@ func (c *Cluster) Known() facts.Cluster {
 	known.GlobalProjects = c.Facts.Projects.Inherited
 	known.ServerSideDiff = in.ServerSideDiff
 	known.Filter = in.Filter
+	known.APIServer = in.APIServer
 	known.BuildOptions = in.BuildOptions
 	known.Definitions = []dryrun.Source{definitionsOf(c.files)}
 	return known

@@ -92,9 +92,12 @@ func follow(t *testing.T, base, edits files, core settingschange.Core) *settings
 // smallCore is a platform with Harbor, its database and a release for each team. It has the tags v1 and v2, and the
 // branch main.
 type smallCore struct {
-	runs []map[string][]byte // the ENV_DIR of each run
-	err  error
+	runs   []map[string][]byte // the ENV_DIR of each run
+	err    error
+	server release.APIServer
 }
+
+func (c *smallCore) APIServer() release.APIServer { return c.server }
 
 func (c *smallCore) Files(_ context.Context, revision string, tagOnly bool) (fs.FS, error) {
 	switch {

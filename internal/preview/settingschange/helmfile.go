@@ -79,11 +79,11 @@ func newRound(s *side, name string) (*round, error) {
 
 // runBoth runs helmfile for each side, or once if both have the same settings.
 func runBoth(ctx context.Context, core Core, before, after *round, git map[string]any) error {
-	filesBefore, err := before.envFiles(git)
+	filesBefore, err := before.envFiles(git, core.APIServer())
 	if err != nil {
 		return err
 	}
-	filesAfter, err := after.envFiles(git)
+	filesAfter, err := after.envFiles(git, core.APIServer())
 	if err != nil {
 		return err
 	}
@@ -99,8 +99,9 @@ func runBoth(ctx context.Context, core Core, before, after *round, git map[strin
 
 // envFiles returns the content of ENV_DIR. apl-core also reads some settings files by themselves, and lists env/teams.
 // Each file is encoded again, so that helmfile reads just what screen has seen.
-func (r *round) envFiles(git map[string]any) (map[string][]byte, error) {
+func (r *round) envFiles(git map[string]any, server release.APIServer) (map[string][]byte, error) {
 	values.Put(r.settings, values.Path{}.Key("otomi").Key("git"), git)
+	helmfileinput.AddAPIServer(r.settings, server)
 	docs := map[string]map[string]any{helmfileinput.File: r.settings}
 	for name := range r.files {
 		docs[name], _ = r.document(name) // newRound has loaded each of them.
@@ -124,6 +125,8 @@ func (r *round) run(ctx context.Context, core Core, envFiles map[string][]byte, 
 	switch {
 	case errors.Is(err, release.ErrNoHelmfile):
 		return fmt.Errorf("--helmfile: %w; install helmfile and helm, or leave out the flag", release.ErrNoHelmfile)
+	case release.LacksAPIServer(err) && !core.APIServer().IsKnown():
+		return refusal(release.NeedsAPIServer + "; save them with kubectl apl record DIR, and pass -f DIR")
 	case errors.Is(err, release.ErrHelmfile), errors.Is(err, release.ErrRegistry):
 		return refusal(fmt.Sprintf("helmfile fails for %s at %s (%s); kubectl apl reconcile --helmfile DIR --dry-run shows its output",
 			name, r.version, lastOutput(err)))

@@ -149,6 +149,23 @@ func TestFailureOfHelmfileKeepsTheDeletions(t *testing.T) {
 	}
 }
 
+func TestHelmfileGetsTheAPIServer(t *testing.T) {
+	edits := files{harborSettings: spec("enabled: true", "memory: 2Gi")}
+	core := &smallCore{server: release.APIServer{IPs: []string{"192.0.2.1"}, Port: 6443}}
+	follow(t, platform(t), edits, core)
+	lacksAddress := func(run map[string][]byte) bool {
+		return !strings.Contains(string(run["values-repo.yaml"]), "192.0.2.1")
+	}
+	if len(core.runs) != 2 || slices.ContainsFunc(core.runs, lacksAddress) {
+		t.Errorf("helmfile got %s", core.runs)
+	}
+
+	core = &smallCore{err: fmt.Errorf("%w: in policies.gotmpl, at <$v._derived.kubeApiIps>", release.ErrHelmfile)}
+	if reason := follow(t, platform(t), edits, core).NotCompared[0].Reason; !strings.HasPrefix(reason, release.NeedsAPIServer) {
+		t.Errorf("without the addresses, the reason is %q", reason)
+	}
+}
+
 func TestSetting(t *testing.T) {
 	for name, tt := range map[string]struct {
 		edits                  files

@@ -19,6 +19,8 @@ import (
 type Core interface {
 	// Files returns the files of a revision. With tagOnly, it refuses any revision but a tag.
 	Files(ctx context.Context, revision string, tagOnly bool) (fs.FS, error)
+	// APIServer returns the addresses of the cluster's API server, or zero.
+	APIServer() release.APIServer
 	// Helmfile runs helmfile on such files, with an ENV_DIR that holds envFiles.
 	Helmfile(ctx context.Context, core fs.FS, envFiles map[string][]byte) (*release.Registry, release.Managed, error)
 }

@@ -23,11 +23,12 @@ const helmfileTimeout = 10 * time.Minute
 type Core struct {
 	dir     string
 	clone   *clone
+	server  release.APIServer
 	options []release.HelmfileOption
 }
 
-// OpenCore opens the clone that --helmfile names. The caller must call Close.
-func OpenCore(ctx context.Context, dir string, options ...release.HelmfileOption) (*Core, error) {
+// OpenCore opens the clone that --helmfile names, for a cluster whose API server can be unknown. The caller must call Close.
+func OpenCore(ctx context.Context, dir string, server release.APIServer, options ...release.HelmfileOption) (*Core, error) {
 	git := gitcmd.FindReader(dir).WithConfig("safe.bareRepository=explicit")
 	prefix, err := git.Line(ctx, "rev-parse", "--show-prefix")
 	if err != nil || prefix != "" {
@@ -37,8 +38,11 @@ func OpenCore(ctx context.Context, dir string, options ...release.HelmfileOption
 	if err != nil {
 		return nil, err
 	}
-	return &Core{dir: dir, clone: opened, options: options}, nil
+	return &Core{dir: dir, clone: opened, server: server, options: options}, nil
 }
+
+// APIServer returns the addresses that helmfile is to get. They can be zero.
+func (c *Core) APIServer() release.APIServer { return c.server }
 
 // Close ends the git processes.
 func (c *Core) Close() { c.clone.close() }

@@ -40,6 +40,9 @@ metadata:
 // Text returns the content of layout.GuardFile for a cluster.
 func Text(uid string) []byte { return fmt.Appendf(nil, template, uid) }
 
+// Differ reports whether two uids are known, and are those of different clusters.
+func Differ(a, b string) bool { return a != "" && b != "" && a != b }
+
 // UIDOf returns the uid that an object guards, or "" if it is no guard.
 func UIDOf(object map[string]any) string {
 	isNamespace := object["apiVersion"] == "v1" && object["kind"] == "Namespace"

@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/release"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -21,23 +22,46 @@ const (
 	builtInRef = "main"
 )
 
+// derivedKey holds what the operator reads from the cluster, other than otomi.git.
+const derivedKey = "_derived"
+
+// Cluster holds what the operator adds to the settings from the cluster. Each field can be zero.
+type Cluster struct {
+	// URL and Branch override those fields of otomi.git.
+	URL, Branch string
+	APIServer   release.APIServer
+}
+
 // Write prepares an empty folder as helmfile's ENV_DIR. It writes values-repo.yaml and a copy of env/, which helmfile
-// also reads. A non-empty url or branch overrides that field of otomi.git.
-func Write(dir string, repo fs.FS, url, branch string, warn func(string, ...any)) error {
+// also reads.
+func Write(dir string, repo fs.FS, cluster Cluster, warn func(string, ...any)) error {
 	tree, err := Assemble(repo)
 	if err != nil {
 		return err
 	}
-	if url+kubefields.NestedString(tree, "otomi", "git", "repoUrl") == "" {
+	if cluster.URL+kubefields.NestedString(tree, "otomi", "git", "repoUrl") == "" {
 		warn("helmfile assumes the built-in git server; pass --values-repo-url and --values-revision, or set them under inputs: in .apl.yaml")
 	}
-	values.Put(tree, values.Path{}.Key("otomi").Key("git"), Git(tree, url, branch))
+	values.Put(tree, values.Path{}.Key("otomi").Key("git"), Git(tree, cluster.URL, cluster.Branch))
+	AddAPIServer(tree, cluster.APIServer)
 	data, err := values.Marshal(tree)
 	if err != nil {
 		return err
 	}
 	env, _ := fs.Sub(repo, "env") // the name is valid
 	return errors.Join(os.WriteFile(filepath.Join(dir, File), data, 0o600), os.CopyFS(filepath.Join(dir, "env"), env))
+}
+
+// AddAPIServer adds the addresses of the API server to the settings, if they are known.
+func AddAPIServer(tree map[string]any, server release.APIServer) {
+	if !server.IsKnown() {
+		return
+	}
+	var addresses []any
+	for _, address := range server.IPs {
+		addresses = append(addresses, address)
+	}
+	tree[derivedKey] = map[string]any{"kubeApiIps": addresses, "kubeApiPort": server.Port}
 }
 
 // Git returns otomi.git: that of the settings on top of the operator's defaults. A non-empty url or branch wins.
@@ -52,7 +76,8 @@ func Git(tree map[string]any, url, branch string) map[string]any {
 	return git
 }
 
-// CheckCurrent returns an error if the values-repo.yaml in dir differs from the repo's values. It ignores otomi.git.
+// CheckCurrent returns an error if the values-repo.yaml in dir differs from the repo's values. It ignores what the operator
+// takes from the cluster.
 func CheckCurrent(dir string, repo fs.FS) error {
 	have, errHave := Read(os.DirFS(dir), File)
 	want, err := Assemble(repo)
@@ -60,6 +85,7 @@ func CheckCurrent(dir string, repo fs.FS) error {
 		return fmt.Errorf("cannot tell whether it is stale: %w", err)
 	}
 	for _, tree := range []map[string]any{have, want} {
+		delete(tree, derivedKey)
 		delete(kubefields.NestedMap(tree, "otomi"), "git")
 		if len(kubefields.NestedMap(tree, "otomi")) == 0 {
 			delete(tree, "otomi")

@@ -74,7 +74,7 @@ func TestAssemble(t *testing.T) {
 				t.Errorf("%s: %v (-want +got)\n%s", tc.reason, err, diff)
 			}
 			dir := t.TempDir()
-			if err := helmfileinput.Write(dir, repo(tc.files), "", "", t.Logf); err != nil {
+			if err := helmfileinput.Write(dir, repo(tc.files), helmfileinput.Cluster{}, t.Logf); err != nil {
 				t.Fatal(err)
 			}
 			if err := helmfileinput.CheckCurrent(dir, repo(tc.files)); err != nil {
@@ -102,7 +102,7 @@ func TestAssembleRefuses(t *testing.T) {
 
 func TestWriteWarnsOfTheDefaultGitServer(t *testing.T) {
 	dir, warning := t.TempDir(), ""
-	err := helmfileinput.Write(dir, repo(map[string]string{"settings/otomi.yaml": "spec: {version: v1}"}), "", "",
+	err := helmfileinput.Write(dir, repo(map[string]string{"settings/otomi.yaml": "spec: {version: v1}"}), helmfileinput.Cluster{},
 		func(format string, args ...any) { warning = fmt.Sprintf(format, args...) })
 	if err != nil {
 		t.Fatal(err)
@@ -117,7 +117,7 @@ func TestCheckCurrent(t *testing.T) {
 	settings := repo(map[string]string{"apps/loki.yaml": "spec: {since: 2025-12-18}"})
 	for since, current := range map[string]bool{"2025-12-18T00:00:00.000Z": true, "2025-12-19T00:00:00.000Z": false, "never": false} {
 		dir := t.TempDir()
-		if err := os.WriteFile(dir+"/"+helmfileinput.File, []byte("otomi: {git: {branch: a}}\napps: {loki: {since: "+since+"}}"), 0o600); err != nil {
+		if err := os.WriteFile(dir+"/"+helmfileinput.File, []byte("_derived: {kubeApiPort: 6443}\notomi: {git: {branch: a}}\napps: {loki: {since: "+since+"}}"), 0o600); err != nil {
 			t.Fatal(err)
 		}
 		if err := helmfileinput.CheckCurrent(dir, settings); (err == nil) != current || err != nil && !strings.Contains(err.Error(), "apps.loki.since") {
