@@ -249,6 +249,15 @@ func TestEachRule(t *testing.T) {
 			edit:   remove(wikiApp),
 			rule:   check.RuleOrphanValues, want: finding.Warning, file: wikiCustom,
 		},
+		"restore-fixed": {
+			reason: "a reinstall restores the database with the chart's size",
+			edit: func(t *testing.T, r *platformRepo) {
+				r.write(t, filepath.Join(r.charts, "charts/wiki/templates/db.yaml"),
+					`{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db}, spec: {storage: {size: {{ .Values.databaseSize | default "5Gi" }} } } }`)
+				put(wikiCustom, "databaseSize: 20Gi\n")(t, r)
+			},
+			rule: "restore-fixed", want: finding.Warning, file: wikiCustom, at: "databaseSize",
+		},
 		"path-owned-twice": {
 			reason: "a second Application applies what gitops-ns-access applies",
 			edit: put("env/manifests/namespaces/argocd/application/extra.yaml",

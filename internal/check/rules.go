@@ -123,6 +123,7 @@ func Rules() []finding.Rule {
 		{ID: overridestate.RuleUnknown, Severity: w, Summary: "the state of an override needs the git history"},
 		{ID: overridestate.RuleParse, Severity: e, Summary: "overrides.yaml is invalid"},
 		{ID: RuleOwnedTwice, Severity: e, Summary: "two Applications manage the same resources"},
+		{ID: cause.RuleRestoreFixed, Severity: w, Summary: "a reinstall restores a database before the override of its size applies"},
 		{ID: RuleSchemaMissing, Severity: i, Summary: "the chart has no schema"},
 		{ID: RuleSchemaUnchecked, Severity: w, Summary: "part of the chart's schema was skipped"},
 		{ID: RuleSchemaUnusable, Severity: e, Summary: "the chart's schema cannot be used"},

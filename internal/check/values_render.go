@@ -91,6 +91,9 @@ func (c *valueCheck) render(ctx context.Context, source argocd.Source, managed, 
 	}
 	c.run.count(result.Counts)
 	c.objects(source, result, result.Problems)
+	for _, f := range result.App.DatabaseSizes(ctx, values.Leaves(custom.Values, nil), c.run.in.Detector) {
+		c.add(f.Rule, f.Severity, f)
+	}
 }
 
 // renderFailed adds a finding for the render error err. If no custom key is to blame, the finding points to the chart's

@@ -3,8 +3,6 @@ package move
 import (
 	"context"
 	"errors"
-	"fmt"
-	"regexp"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/cause"
@@ -14,16 +12,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
-	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
-
-const ruleRestoreFixed = "restore-fixed"
-
-// byteSize matches the sizes that a volume can have.
-var byteSize = regexp.MustCompile(`^[0-9.]+[MGTP]i?$`)
 
 // fixedAtCreation warns of the overrides that come too late on a new cluster, where the operator creates each object
 // with the managed values alone. It also warns if it cannot tell.
@@ -34,7 +26,7 @@ func (r *reviewer) fixedAtCreation(ctx context.Context, id app.ID, changes []git
 	}
 	found, err := r.lateOverrides(ctx, c)
 	if err != nil {
-		return []finding.Finding{{Rule: ruleRestoreFixed, Severity: finding.Warning, File: c.after.custom.Name,
+		return []finding.Finding{{Rule: cause.RuleRestoreFixed, Severity: finding.Warning, File: c.after.custom.Name,
 			Message: "cannot tell which overrides are fixed at creation: " + mask.Message(secret.New(), err.Error()), Next: NextForChart(err)}}
 	}
 	return found
@@ -64,7 +56,7 @@ func (r *reviewer) lateOverrides(ctx context.Context, c change) (found []finding
 	masker := mask.New(secret.New(), c.after.custom.Values)
 	var named []values.Path
 	warn := func(key values.Path, object manifest.ID, effect string, next finding.Advice) {
-		f := finding.Finding{Rule: ruleRestoreFixed, Severity: finding.Warning, File: c.after.custom.Name, Path: masker.PathText(key),
+		f := finding.Finding{Rule: cause.RuleRestoreFixed, Severity: finding.Warning, File: c.after.custom.Name, Path: masker.PathText(key),
 			Message: masker.Hide(object.Kind+" "+object.Name) + " is created without this override, " + effect, Next: next}
 		f.Line, f.Column = c.after.custom.Position(key)
 		if !slices.Contains(found, f) {
@@ -78,42 +70,11 @@ func (r *reviewer) lateOverrides(ctx context.Context, c change) (found []finding
 			warn(p.Key, p.Object, "and cannot get it later", finding.Prose(viaSettings+"; or afterwards, "+dryrun.Recreate(p.Object)))
 		}
 	}
-	for _, leaf := range values.Leaves(c.after.custom.Values, nil) {
-		isNamed := slices.ContainsFunc(named, func(key values.Path) bool { return slices.Equal(key, leaf.Path) })
-		if isNamed || !byteSize.MatchString(fmt.Sprint(leaf.Value)) {
-			continue
-		}
-		if object, resized := resizedVolume(ctx, result.App, leaf.Path); resized {
-			warn(leaf.Path, object, "so its volume may be too small for the recovery", viaSettings)
-		}
+	unnamed := slices.DeleteFunc(values.Leaves(c.after.custom.Values, nil), func(leaf values.Leaf) bool {
+		return slices.ContainsFunc(named, func(key values.Path) bool { return slices.Equal(key, leaf.Path) })
+	})
+	for _, resize := range result.App.Resizes(ctx, unnamed) {
+		warn(resize.Key, resize.Object, "so its volume may be too small for the recovery", viaSettings)
 	}
 	return found, nil
-}
-
-// resizedVolume returns an object whose volume has another size without a key, and reports whether there is one.
-func resizedVolume(ctx context.Context, a cause.App, key values.Path) (manifest.ID, bool) {
-	render := func(without ...values.Path) []manifest.Object {
-		documents, _ := a.Without(without...).Documents(ctx) // An app that does not render has no volume.
-		texts, _ := helmtemplate.Applied(documents, a.Namespace)
-		objects, _ := manifest.Objects(texts)
-		return objects
-	}
-	volumes := slices.DeleteFunc(render(), func(o manifest.Object) bool { return dryrun.VolumeSizes(o.ID) == nil })
-	if len(volumes) == 0 {
-		return manifest.ID{}, false
-	}
-	for _, inline := range render(key) {
-		i := slices.IndexFunc(volumes, func(o manifest.Object) bool { return o.ID == inline.ID })
-		if i < 0 {
-			continue
-		}
-		for _, at := range dryrun.VolumeSizes(inline.ID) {
-			first, _ := values.Lookup(inline.Tree, at)
-			wanted, _ := values.Lookup(volumes[i].Tree, at)
-			if !values.Equal(first, wanted) {
-				return inline.ID, true
-			}
-		}
-	}
-	return manifest.ID{}, false
 }

@@ -1,6 +1,7 @@
 package appedit
 
 import (
+	"context"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
@@ -23,6 +24,18 @@ func leftInConsole(edited App, unset []values.Path) (findings []finding.Finding)
 				Next:    "remove the raw value in the console, or from spec._rawValues of that file",
 			})
 		}
+	}
+	return findings
+}
+
+// lateAfterReinstall returns a warning for each key with which an edit overrides the size of a database of the platform.
+func lateAfterReinstall(ctx context.Context, edited App, keys []values.Path) []finding.Finding {
+	if edited.platform == nil || edited.Chart == nil {
+		return nil
+	}
+	findings := edited.Release().DatabaseSizes(ctx, leavesAt(edited, keys), edited.Detector)
+	for i := range findings {
+		findings[i].App = edited.Name
 	}
 	return findings
 }

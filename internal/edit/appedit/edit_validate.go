@@ -40,6 +40,9 @@ func (e *EditResult) validate(ctx context.Context, applied *valuesedit.Edit) {
 	e.Change.Findings = withoutNotes(found)
 	e.checkFindingCount = len(e.Change.Findings) // add inserts the findings about objects here.
 	e.isValid = isParsed && !e.Change.Refused
+	if e.isValid {
+		e.Change.Findings = append(e.Change.Findings, lateAfterReinstall(ctx, after, applied.Set)...)
+	}
 }
 
 func withoutNotes(found []finding.Finding) []finding.Finding {

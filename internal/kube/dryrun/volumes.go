@@ -22,8 +22,11 @@ func VolumeSizes(id manifest.ID) (sizes []values.Path) {
 	return sizes
 }
 
+// PostgresGroup is the API group of CloudNativePG.
+const PostgresGroup = "postgresql.cnpg.io"
+
 // isPostgres reports whether an object is a database of CloudNativePG, as those of the platform are.
-func isPostgres(id manifest.ID) bool { return id.Group == "postgresql.cnpg.io" && id.Kind == "Cluster" }
+func isPostgres(id manifest.ID) bool { return id.Group == PostgresGroup && id.Kind == "Cluster" }
 
 // shrunkVolumes returns a problem for each volume of a database that an update makes smaller. CloudNativePG's webhook
 // refuses that, which its CRD does not show.
