@@ -82,11 +82,7 @@ func TestCurrentReleases(t *testing.T) {
 				commitAll(t, repo)
 			}
 			next := tags[i+1]
-			upgrade := []string{"reconcile", "-f", shared.Release(t, next, "applications.yaml")}
-			if charts != "" { // The render shows that v7 deletes a generated password, while Keycloak keeps running.
-				upgrade = append(upgrade, "--accept-data-loss=apl-secrets/externalsecret/keycloak")
-			}
-			run(fmt.Sprintf(`^\d+ apps: %d to update, \d+ skipped\.`, apps[next]), upgrade...)
+			run(fmt.Sprintf(`^\d+ apps: %d to update, \d+ skipped\.`, apps[next]), "reconcile", "-f", shared.Release(t, next, "applications.yaml"))
 		})
 	}
 }

@@ -83,6 +83,8 @@ func (r *reviewer) judgeOutput(ctx context.Context, c change, before *cause.App,
 	if finding.HasError(found.brought) {
 		return found, nil
 	}
+	result, notices := result.AcceptRemoved(r.passwordsRemovedByPlatform(ctx, c, before, result), secret.New())
+	found.brought = append(found.brought, notices...)
 	ofOverrides, err := r.judgeOverrides(ctx, c, before, result)
 	if err != nil {
 		return reviewed{}, err

@@ -27,14 +27,30 @@ rules:
   class: notice
   meaning: the platform has dropped the app
   cause: >-
-    apl-operator has left the app at an older version than the other apps. It does not delete such an app, and no longer updates it.
+    apl-operator has left the app at an older version than the other apps, and the settings do not enable it. The operator does not delete
+    a dropped app, and no longer updates it. For a version or an app that the plugin does not know, a write may also have failed. The
+    message then says so, and the operator's next round tells.
   fix: >-
     To keep the app as it is, exclude it in `.apl.yaml`, or roll it back. To delete it with its data, take its Application file out of git,
-    push, and run `remove`.
+    push, and run `remove`. Then delete its value files.
   example: |-
     git rm env/manifests/namespaces/argocd/applications/keycloak-keycloak.yaml
     git commit -m 'Remove Keycloak' && git push
     kubectl apl remove keycloak/keycloak
+    git rm -r env/values/keycloak/keycloak
+
+- id: app-not-updated
+  severity: warning
+  class: notice
+  meaning: apl-operator has not updated an enabled app
+  cause: >-
+    The operator's write of this Application is missing, although the settings enable the app, or the platform's version always installs it.
+    The operator only logs a write that fails, and tries again in its next round, within five minutes.
+  fix: >-
+    Wait for that round, and run `reconcile --push`. If the warning stays, look for the error in the operator's log. If you know that the
+    platform has dropped the app, disable it in the settings.
+  example: |-
+    kubectl logs deployment/apl-operator -n apl-operator
 
 - id: app-not-written
   severity: warning
@@ -48,6 +64,17 @@ rules:
   fix: Wait for the operator's next round, and run `reconcile --push`. If the Application is still there, run `remove`.
   example: |-
     kubectl apl remove otomi-operator/otomi-operator
+
+- id: password-removed
+  severity: warning
+  class: notice
+  meaning: the platform's update removes a generated password
+  cause: >-
+    The platform no longer renders an ExternalSecret with a generator, usually because its app is disabled or dropped. The sync deletes the
+    Secret too, as it would without the move to git. If an override has a part in the removal, the app is held for `data-loss` instead.
+  fix: Nothing needs to be done. If you need the password later, save its Secret before you disable the app or upgrade.
+  example: |-
+    kubectl get secret keycloak -n apl-secrets -o yaml > ~/keycloak-secret.yaml
 
 - id: guard-missing
   severity: info
@@ -80,7 +107,7 @@ rules:
   meaning: a new cluster would get something old from git
   cause: >-
     For a new cluster, `reconcile` cannot update an app that has an Application file, for example because `.apl.yaml` excludes it
-    (error). Or an override is in conflict, or keeps a value that the platform has changed (error). Or another file still
+    and the platform computes other values than git has (error). Or an override is in conflict, or keeps a value that the platform has changed (error). Or another file still
     has the old URL of the values repo (warning).
   fix: >-
     Remove the cause, or delete the app's Application file so that the operator installs it inline. For an override, run the
@@ -96,6 +123,7 @@ rules:
     In a restore, the operator creates each app with the managed values alone, and the root app brings the overrides a
     minute later. By then the API server refuses a change of an immutable field, and with it the app's whole sync. A volume
     can grow later, but a database needs its size for the recovery. The warning also says if the chart is not available.
+    Edits and `validate` warn of the size of a database while the cluster still runs.
   fix: >-
     Put the value into the platform's settings too, before the installation. Otherwise `kubectl apl status` names the object to
     create again. Deleting a claim or a database can lose its data.

@@ -60,7 +60,7 @@ rules:
   cause: >-
     The Application that syncs this app still saw its file in the last comparison, or is syncing now. The rule also
     applies if `--root-app` does not exist.
-  fix: Push the file's removal, then wait for a comparison or request one. Check `--root-app`.
+  fix: Push the file's removal. `remove` waits a minute for the next comparison, which you can also request. Check `--root-app`.
   example: |-
     kubectl annotate applications.argoproj.io gitops-ns-argocd -n argocd \
       argocd.argoproj.io/refresh=normal
