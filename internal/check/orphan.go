@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -42,13 +43,24 @@ func (r *run) checkOrphans(context.Context) error {
 			orphan := asWarnings([]placed{errorAt(values.PathOf("metadata", "name"), RuleOrphanApplication, gone, next)})
 			r.found = append(r.found, u.application.locate(orphan, u.id.String())...)
 		case u.application == nil && (installed || !registered) && !r.has(layout.ApplicationFile(u.id)):
-			r.found = append(r.found, finding.Finding{Rule: RuleOrphanValues, Severity: finding.Warning, App: u.id.String(),
-				File: u.valueFile(), Message: "no Application reads these values: " + layout.ApplicationFile(u.id) + " not found",
-				Next: "run " + finding.Command("kubectl apl migrate", u.id.String()) + " to create it; if the app is not live, run " +
-					finding.Command("kubectl apl reconcile") + "; or remove the values folder"})
+			isDropped := r.in.Registry == nil && switches.HasDropped(u.id)
+			r.found = append(r.found, orphanValues(u.id, u.valueFile(), isDropped || !registered))
 		}
 	}
 	return nil
+}
+
+// orphanValues returns the warning for value files without an Application file. An app that the platform lacks cannot be migrated.
+func orphanValues(id app.ID, file string, platformLacksApp bool) finding.Finding {
+	f := finding.Finding{Rule: RuleOrphanValues, Severity: finding.Warning, App: id.String(), File: file,
+		Message: "no Application reads these values: " + layout.ApplicationFile(id) + " not found",
+		Next: "run " + finding.Command("kubectl apl migrate", id.String()) + " to create it; if the app is not live, run " +
+			finding.Command("kubectl apl reconcile") + "; or remove the values folder"}
+	if platformLacksApp {
+		f.Message = "no Application reads these values, and the platform has no such app"
+		f.Next = finding.Prose("delete " + layout.ValueFolder(id) + ", or rename it if its name is mistyped")
+	}
+	return f
 }
 
 // checkIgnoredFlags reports the Applications of disabled apps that the known versions of the platform install anyway.

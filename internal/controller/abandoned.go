@@ -65,5 +65,5 @@ func (r *round) reportAbandoned() {
 }
 
 func isAboutAbandoned(f finding.Finding) bool {
-	return f.Rule == reconcile.RuleDropped || f.Rule == reconcile.RuleUnwritten
+	return slices.Contains([]string{reconcile.RuleDropped, reconcile.RuleUnwritten, reconcile.RuleNotUpdated}, f.Rule)
 }

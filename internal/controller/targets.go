@@ -6,7 +6,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
-	"github.com/kubectl-apl/kubectl-apl/internal/move/reconcile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -54,12 +53,12 @@ func filesMissing(a *liveApp) controllerstatus.Lag {
 }
 
 // notFollowed returns the charts that the operator had written before the plan, and that git still lacks after it. It has
-// those of the dropped apps too, for which no upgrade brings a chart.
+// those of the apps that the operator has left at an older version too, for which the upgrade brings no chart.
 func (r *round) notFollowed() map[string]pause.Chart {
 	charts := map[string]pause.Chart{}
 	for name, a := range r.before {
-		isDropped := slices.ContainsFunc(r.notes, func(f finding.Finding) bool { return f.Rule == reconcile.RuleDropped && f.App == a.id.String() })
-		if a.moved && a.written != (pause.Chart{}) && (isDropped || !a.written.Matches(r.charts[name])) {
+		isLeft := slices.ContainsFunc(r.notes, func(f finding.Finding) bool { return isAboutAbandoned(f) && f.App == a.id.String() })
+		if a.moved && a.written != (pause.Chart{}) && (isLeft || !a.written.Matches(r.charts[name])) {
 			charts[name] = a.written
 		}
 	}

@@ -2,8 +2,11 @@ package move
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/migrate"
@@ -41,7 +44,7 @@ func (r *run) readGuard(ofCluster string) (g guardState, err error) {
 func (g guardState) isMissing() bool { return !g.exists && g.ofCluster != "" }
 
 func (g guardState) isOfOtherCluster() bool {
-	return g.inGit != "" && g.ofCluster != "" && g.inGit != g.ofCluster
+	return clusterguard.Differ(g.inGit, g.ofCluster)
 }
 
 func (g guardState) change() gitrepo.Change {
@@ -100,6 +103,38 @@ func (g guardState) planGuard(plan *reconcile.Plan, isRestore bool, hasFile func
 // hasErrors reports whether a plan leaves any app with an old setting. That includes the errors about overrides, which block no app.
 func hasErrors(plan *reconcile.Plan) bool {
 	return plan.Blocked() || slices.ContainsFunc(plan.Apps, func(a reconcile.App) bool { return finding.HasError(a.Findings) })
+}
+
+// inTheWay returns what keeps the guard of another cluster in git after a plan: the apps with an error, or else words for the other
+// errors. It returns nil if the root app can sync.
+func (g guardState) inTheWay(plan *reconcile.Plan) (names []string) {
+	if !g.isOfOtherCluster() || plan.Guard != nil {
+		return nil
+	}
+	for _, a := range plan.Apps {
+		isErrorOfApp := func(f finding.Finding) bool { return f.App == a.App && f.Severity == finding.Error }
+		if finding.HasError(a.Findings) || slices.ContainsFunc(plan.Findings, isErrorOfApp) {
+			names = append(names, a.App)
+		}
+	}
+	if names == nil {
+		return []string{"the errors below"}
+	}
+	return names
+}
+
+// checkRootCanSync returns an error that wraps synced.ErrStuck if a commit has the guard of another cluster. A wait would be in vain.
+func (r *run) checkRootCanSync(ctx context.Context, client *cluster.Client, commit string) error {
+	var g guardState
+	g.inGit, _, _ = clusterguard.Read(func(path string) ([]byte, bool, error) { return r.repo.FileAt(ctx, commit, path) }) // After an error, the wait tells.
+	if g.inGit == "" {
+		return nil
+	}
+	g.ofCluster, _ = client.NamespaceUID(ctx, clusterguard.Namespace) // The wait reports a cluster that does not answer.
+	if !g.isOfOtherCluster() {
+		return nil
+	}
+	return fmt.Errorf("%w: %s, so the root app applies nothing", synced.ErrStuck, clusterguard.OtherCluster)
 }
 
 // keepsAnyApp reports whether git has an Application file of an app after a plan.

@@ -66,6 +66,8 @@ type ReconcileResult struct {
 	OperatorStopped bool
 	// Answers has a command for each override that would give a restored cluster an old setting.
 	Answers []finding.Advice
+	// InTheWay names the apps for which git keeps the guard of another cluster. If it has any, the run does not wait.
+	InTheWay []string
 	// MissingCharts holds the charts for want of which apps are held.
 	MissingCharts []chart.Source
 }
@@ -91,6 +93,7 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 		platform.Observed = deps.Observed
 		platform.UnwrittenSince = request.UnwrittenSince
 		platform.Round = in.round
+		platform.Enabled = in.Gate
 	}
 	review := &reviewer{run: r, helm: request.Helm, flags: request.Objects.Flags, controller: request.History != nil,
 		liveApp: in.liveApp, recorded: in.recorded, newCluster: request.Restore || in.guard.isOfOtherCluster(),
@@ -121,6 +124,10 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 		return result, err
 	}
 	result.Plan = plan
+	result.InTheWay = in.guard.inTheWay(plan)
+	if result.InTheWay != nil { // The root app cannot sync.
+		r.write.Wait = false
+	}
 	result.MissingCharts = review.missing
 	result.OperatorStopped = fromOperator && platform.Stopped()
 	pauser := r.newPushPauser(ctx, request)

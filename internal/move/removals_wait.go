@@ -30,6 +30,9 @@ func (r *run) handOverBeforePush(ctx context.Context, removals map[string]livefi
 
 // awaitRemovals waits for the apps, and then until the cluster no longer has what their overrides remove.
 func (r *run) awaitRemovals(ctx context.Context, client *cluster.Client, push synced.Push, awaited Awaited, deadline time.Time) error {
+	if err := r.checkRootCanSync(ctx, client, push.Commit); err != nil {
+		return err
+	}
 	waited := synced.AwaitApps(ctx, push, awaited.Names, r.write.Timeout, r.Progress)
 	if len(awaited.Removals) == 0 || (waited != nil && !hasEnded(waited)) {
 		return waited

@@ -5,17 +5,22 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/pause"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/reconcile"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 const ruleRestoreStale = "restore-stale"
@@ -81,8 +86,11 @@ func (r *run) checkRestore(ctx context.Context, in planInput, plan *reconcile.Pl
 		id, _ := app.Parse(a.App) // A plan has only valid IDs.
 		_, hasFile, _ := r.repo.HeadFile(layout.ApplicationFile(id))
 		staysBehind := slices.ContainsFunc(a.Findings, func(f finding.Finding) bool { return f.Rule == argocd.RuleRepoDiffers })
+		isSkipped := a.Action == reconcile.Skipped && hasFile
+		_, isExcluded := r.config.Excluded(id)
+		isHarmless := isSkipped && isExcluded && !r.replacesNewValues(in, plan, id, review.helm)
 		switch {
-		case a.Action == reconcile.Skipped && hasFile, staysBehind:
+		case isSkipped && !isHarmless, staysBehind:
 			plan.Findings = append(plan.Findings, finding.Finding{Rule: ruleRestoreStale, Severity: finding.Error, App: a.App,
 				File: layout.ApplicationFile(id), Message: "the new cluster would get this app as it was: " + a.Reason,
 				Next: "remove that cause, or delete the file so that the app is installed inline, without its overrides"})
@@ -97,6 +105,28 @@ func (r *run) checkRestore(ctx context.Context, in planInput, plan *reconcile.Pl
 	others, err := r.filesWithFormerRepo(ctx, in, changes)
 	plan.Findings = append(plan.Findings, others...)
 	return answers, errors.Join(err, ctx.Err())
+}
+
+// replacesNewValues reports whether an app's committed managed file may replace other values of the new cluster. It does not if the
+// platform computes the same values, or has dropped the app.
+func (r *run) replacesNewValues(in planInput, plan *reconcile.Plan, id app.ID, helm helmversion.Major) bool {
+	text, name, err := in.Managed.Read(id)
+	if errors.Is(err, fs.ErrNotExist) {
+		return !settings.HasDropped(plan.Version, id)
+	}
+	if err != nil {
+		return true
+	}
+	computed, err := helm.Parse(name, text)
+	if err != nil {
+		return true
+	}
+	text, found, err := r.repo.HeadFile(layout.ManagedFile(id))
+	if err != nil || !found {
+		return true
+	}
+	committed, err := helm.Parse(layout.ManagedFile(id), text)
+	return err != nil || !values.Equal(valuefile.Computed(committed), computed.Values)
 }
 
 // filesWithFormerRepo warns of each file that still has the old URL of the values repo after the changes.

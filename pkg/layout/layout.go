@@ -42,10 +42,10 @@ const (
 )
 
 // ManagedFile returns the path of the values that the platform computes for an app.
-func ManagedFile(id app.ID) string { return valueFolder(id) + "/" + managedName }
+func ManagedFile(id app.ID) string { return ValueFolder(id) + "/" + managedName }
 
 // CustomFile returns the path of the values that users maintain for an app.
-func CustomFile(id app.ID) string { return valueFolder(id) + "/" + customName }
+func CustomFile(id app.ID) string { return ValueFolder(id) + "/" + customName }
 
 // ApplicationFile returns the path of an app's Application. The file is named "namespace-releaseName.yaml", so two IDs
 // can map to the same path; see SharedApplications.
@@ -57,7 +57,8 @@ func ValueFiles(id app.ID) []string {
 	return []string{"$" + ValuesRef + "/" + ManagedFile(id), "$" + ValuesRef + "/" + CustomFile(id)}
 }
 
-func valueFolder(id app.ID) string { return ValuesDir + "/" + id.Namespace + "/" + id.Release }
+// ValueFolder returns the folder with the value files of an app.
+func ValueFolder(id app.ID) string { return ValuesDir + "/" + id.Namespace + "/" + id.Release }
 
 // SharedApplications returns the groups of IDs that would share an Application file because they have the same app
 // name, such as "a-b/c" and "a/b-c". Groups and their members are sorted, and duplicate IDs count once. Value files

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/reconcile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -159,16 +160,24 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	r := o.View().Reconcile(plan)
 	// Answers has a command to suggest for each override that keeps an old setting.
 	keepsOldSetting := len(result.Answers) > 0
-	if keepsOldSetting {
+	keepsOldGuard := len(result.InTheWay) > 0
+	switch {
+	case keepsOldGuard:
+		const few = 3
+		r.Verdict = "Not ready: because of " + phrase.List(result.InTheWay, few) + ", all apps run without their overrides. " + r.Verdict
+	case keepsOldSetting:
 		r.Verdict = "Not ready for the new cluster: an old setting stays in " + finding.Count(len(result.Answers), "override") + ". " + r.Verdict
 	}
 	isInGit := slices.Contains([]move.Status{move.Committed, move.Overtaken, move.Unchanged}, result.Status)
+	if keepsOldGuard && result.Pushed != nil {
+		ending.Next = cli.RunAgain
+	}
 	if keepsOldSetting && isInGit {
 		ending.Text = strings.Replace(ending.Text, cli.NothingToDo().Text, "Nothing to write.", 1)
 		ending.Next = result.Answers[0]
 		r.Next = slices.Concat(result.Answers[1:], []finding.Advice{"then run the same command again"})
 	}
-	blocked := result.Status == move.Held || plan.Blocked()
+	blocked := result.Status == move.Held || plan.Blocked() || keepsOldGuard
 	differs := o.check && (plan.IsBehind() || result.OperatorStopped)
 	return o.Finish(r, plan, blocked || differs || keepsOldSetting, ending)
 }

@@ -66,7 +66,7 @@ func (o *removeOptions) run(ctx context.Context, args []string) error {
 	case o.options.RootApp == "":
 		return cli.ErrNoRootApp
 	}
-	in, err := o.readRepo()
+	in, enabled, err := o.readRepo()
 	if err != nil {
 		return o.WithCloneLine(ctx, err, nil)
 	}
@@ -80,14 +80,15 @@ func (o *removeOptions) run(ctx context.Context, args []string) error {
 	apps, _ := client.Applications(ctx, cluster.ListOptions{Namespace: in.Namespace}) // After an error, the gate is unknown.
 	if platform, err := applied.Read(apps, nil); err == nil && o.releases == "" {
 		platform.Round = round
-		in.Abandoned = platform.Gate(applied.Deleted, applied.Dropped)
+		platform.Enabled = enabled
+		in.Abandoned = platform.Gate(applied.Deleted, applied.LeftBehind, applied.Dropped)
 		in.Gates = append(in.Gates, platform.Gate(applied.Unwritten))
 	}
 	o.options.App, err = o.fullName(ctx, args[0], apps)
 	if err != nil {
 		return err
 	}
-	plan, err := remove.New(ctx, in, o.options)
+	plan, err := o.plan(ctx, in)
 	if err != nil {
 		return err
 	}
@@ -109,25 +110,46 @@ func (o *removeOptions) run(ctx context.Context, args []string) error {
 		r = &report.Report{} // the plan was printed before the prompt
 	}
 	ending := o.outcome(ctx, plan, err)
+	if err == nil && plan.Writes() && !o.Dry() && plan.LeftoverFolder() != "" {
+		ending.Next = "delete its value files, and commit that: " + o.Repo.Git("rm", "-r", plan.LeftoverFolder())
+	}
 	if o.Dry() && err == nil {
 		ending = o.Foretell(ending, d)
 	}
 	return o.Finish(r, plan, errors.Is(err, remove.ErrRefused), ending)
 }
 
-// readRepo opens the values repo, and reads the gates: the settings that determine whether an app is enabled.
-func (o *removeOptions) readRepo() (in remove.Input, err error) {
+// rootAppTime limits the wait for the root app. The platform's Argo CD reads git every 15 seconds.
+const rootAppTime = time.Minute
+
+// plan plans the removal. Right after the push that removes the Application file, it waits until the root app has read that commit.
+func (o *removeOptions) plan(ctx context.Context, in remove.Input) (*remove.Plan, error) {
+	plan, err := remove.New(ctx, in, o.options)
+	if err != nil || !plan.AwaitsRootApp() {
+		return plan, err
+	}
+	defer o.Streams.During(ctx, "waiting for the root app to read the push")()
+	_, err = cluster.Wait(ctx, min(o.timeout, rootAppTime), func() (done bool, err error) {
+		plan, err = remove.New(ctx, in, o.options)
+		return err == nil && !plan.AwaitsRootApp(), err
+	})
+	return plan, err
+}
+
+// readRepo opens the values repo, and reads the gates: the settings that determine whether an app is enabled. It also returns the gate
+// of the committed settings, which are those that apl-operator can have seen.
+func (o *removeOptions) readRepo() (in remove.Input, enabled remove.Gate, err error) {
 	repo, err := o.OpenRepo()
 	if err != nil {
-		return in, err
+		return in, nil, err
 	}
 	gates, err := settings.ReadEnabledFlags(repo.ReadFile)
 	if err != nil {
-		return in, err
+		return in, nil, err
 	}
 	committed, err := settings.ReadEnabledFlags(repo.HeadFile)
 	if err != nil {
-		return in, fmt.Errorf("read HEAD: %w", err)
+		return in, nil, fmt.Errorf("read HEAD: %w", err)
 	}
 	in.Repo, in.Gates = repo, append(in.Gates, gates.Gate, remove.Committed(gates.Gate, committed.Gate))
 	in.AlwaysInstalled = gates.AlwaysInstalled
@@ -135,7 +157,7 @@ func (o *removeOptions) readRepo() (in remove.Input, err error) {
 	if registry != nil {
 		in.Gates = append(in.Gates, remove.FromRegistry(registry, o.releases))
 	}
-	return in, err
+	return in, committed.Gate, err
 }
 
 // confirm shows the plan and prompts for confirmation. If data would be deleted, the user must type the app's name.

@@ -37,7 +37,7 @@ tests:
           - exp_labels: {app: shop/web, namespace: apl-controller, severity: warning}
             exp_annotations:
               summary: apl-operator no longer writes a moved app.
-              description: The platform has deleted or dropped shop/web, which gets no more updates. Run kubectl apl status.
+              description: apl-operator has not written shop/web, so it gets no updates. Run kubectl apl status.
 
   - name: every round fails after the first minute
     interval: 1m

@@ -11,12 +11,14 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// This file tells from the operator's writes which apps the platform no longer has. No table of releases takes part in that.
+// This file tells from the operator's writes which apps the platform no longer has. The operator only logs a write that fails,
+// so the settings and the table of releases have to explain a missing write.
 
 // Abandonment says in which way the operator has stopped writing an app. The zero value means that it has not.
 type Abandonment int
@@ -27,8 +29,12 @@ const (
 	Unwritten Abandonment = iota + 1
 	// Deleted is like Unwritten, but a round has ended since. So the operator or one of its hooks had deleted the Application.
 	Deleted
-	// Dropped means that the operator has left the app at an older version than the platform's.
+	// LeftBehind means that the operator has left the app at an older version than the platform's, and nothing tells why.
+	LeftBehind
+	// Dropped is like LeftBehind, but the platform's version is known to lack the app.
 	Dropped
+	// NotUpdated means that the operator has not written an app that the platform still has. Its write has probably failed.
+	NotUpdated
 )
 
 // IsUnwritten reports whether an Application reads its value files from git, and has nothing that the operator has written.
@@ -78,8 +84,7 @@ func (p *Platform) Abandoned(id app.ID) (_ Abandonment, why string) {
 		if !p.isLeftBehind(written) {
 			return 0, ""
 		}
-		return Dropped, "the platform has dropped the app: apl-operator has left it at " + argocd.ShortRevision(written.Source.TargetRevision) +
-			", and the other apps are at " + argocd.ShortRevision(p.version)
+		return p.whyLeftBehind(id, written)
 	}
 	since, wasSeen := p.UnwrittenSince[id.Name()]
 	live := p.unwritten[id]
@@ -89,6 +94,9 @@ func (p *Platform) Abandoned(id app.ID) (_ Abandonment, why string) {
 	if isUsersOwn || mayBeHandedOff || (!wasSeen && live == nil) {
 		return 0, ""
 	}
+	if p.isInstalled(id) {
+		return NotUpdated, "apl-operator has not written the app since the root app has created it"
+	}
 	if !wasSeen {
 		since = live.Created()
 	}
@@ -96,6 +104,38 @@ func (p *Platform) Abandoned(id app.ID) (_ Abandonment, why string) {
 		return Deleted, "apl-operator has deleted the app, and the root app has created it again"
 	}
 	return Unwritten, "apl-operator does not write the app, as after it has deleted the Application and the root app has created it again"
+}
+
+// whyLeftBehind is like Abandoned, for a release that is at an older version than the platform's.
+func (p *Platform) whyLeftBehind(id app.ID, written Release) (_ Abandonment, why string) {
+	versions := "at " + argocd.ShortRevision(written.Source.TargetRevision) + ", and the other apps are at " + argocd.ShortRevision(p.version)
+	isListed, isKnown := settings.Lists(p.version, id)
+	isOn, isOff := p.switchOf(id)
+	switch {
+	case isKnown && !isListed: // A flag of the app can still be on, because a migration need not delete it.
+		return Dropped, "the platform has dropped the app: apl-operator has left it " + versions
+	case isOn, isListed && !isOff:
+		return NotUpdated, "apl-operator has not updated the app: it is " + versions
+	}
+	return LeftBehind, "the platform has dropped the app, or a write has failed: apl-operator has left it " + versions
+}
+
+// isInstalled reports whether the platform's version is known to install an app with these settings. A flag alone does not show
+// that, because the operator can have deleted the app for another switch.
+func (p *Platform) isInstalled(id app.ID) bool {
+	isListed, _ := settings.Lists(p.version, id)
+	isOn, _ := p.switchOf(id)
+	hasNoFlag := func(gate settings.Gate) bool { return gate.ID == id && gate.Always() }
+	return isListed && (isOn || slices.ContainsFunc(settings.GatesOf(p.version), hasNoFlag))
+}
+
+// switchOf reports whether the settings enable an app, and whether they disable it. They can do neither.
+func (p *Platform) switchOf(id app.ID) (isOn, isOff bool) {
+	if p.Enabled == nil {
+		return false, false
+	}
+	on, known, _ := p.Enabled(id)
+	return known && on, known && !on
 }
 
 // isLeftBehind reports whether a release is at an older version of the platform's charts than most. Branches have no order.
@@ -120,13 +160,25 @@ func (p *Platform) hasPlatformChart(a *argocd.Application) bool {
 	return false
 }
 
-// RemovalAdvice returns the steps for an abandoned app whose Application file is still in git.
-func (a Abandonment) RemovalAdvice(id app.ID) finding.Advice {
-	removal := "take " + finding.Prose(layout.ApplicationFile(id)) + " out of git, push, and run " + finding.Command("kubectl apl remove", id.String())
-	if a == Unwritten {
+// IsLeft reports whether the operator has left the app at an older version, and may never write it again.
+func (a Abandonment) IsLeft() bool { return a == LeftBehind || a == Dropped }
+
+// Advice returns the steps for an abandoned app whose Application file is still in git.
+func (a Abandonment) Advice(id app.ID) finding.Advice {
+	removal := "take " + finding.Prose(layout.ApplicationFile(id)) + " out of git, push, and run " + finding.Command("kubectl apl remove", id.String()) +
+		"; then delete " + finding.Prose(layout.ValueFolder(id))
+	keepOrRemove := "to keep the app as it is, exclude it in " + layout.ConfigFile + "; to delete it with its data, " + removal
+	switch a {
+	case NotUpdated:
+		return "wait for the operator's next round; if the app stays as it is, look for the error in " +
+			finding.Command("kubectl logs deployment/apl-operator -n apl-operator")
+	case Unwritten:
 		return "wait for the operator's next round, which writes an app that a person had deleted; otherwise " + removal
+	case LeftBehind:
+		return "wait for the operator's next round, which repeats a failed write; after that, " + keepOrRemove
+	default:
+		return keepOrRemove
 	}
-	return "to keep the app as it is, exclude it in " + layout.ConfigFile + "; to delete it with its data, " + removal
 }
 
 // Gate returns a gate for remove, which knows only of apps that the operator no longer installs. The settings may have changed since

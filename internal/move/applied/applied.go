@@ -103,6 +103,8 @@ type Platform struct {
 	Unattended bool
 	// Round is the operator's last round. It is zero unless a cluster was read.
 	Round liveapps.OperatorRound
+	// Enabled reports whether the settings enable an app. It can be nil.
+	Enabled func(app.ID) (on, known bool, why string)
 	// UnwrittenSince holds, by name, when a watch first saw an Application that the operator has not written since. Unlike the
 	// Application, that survives another deletion. It can be nil.
 	UnwrittenSince map[string]time.Time

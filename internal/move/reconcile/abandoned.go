@@ -12,17 +12,21 @@ import (
 
 // The rule IDs of the warnings about an app that apl-operator no longer writes.
 const (
-	RuleDropped   = "app-dropped"
-	RuleUnwritten = "app-not-written"
+	RuleDropped    = "app-dropped"
+	RuleUnwritten  = "app-not-written"
+	RuleNotUpdated = "app-not-updated"
 )
 
 // warnOfAbandoned names an app that stays in git, although the operator no longer writes it.
 func (d *decision) warnOfAbandoned(kind applied.Abandonment, why string) {
 	rule := RuleUnwritten
-	if kind == applied.Dropped {
+	switch {
+	case kind.IsLeft():
 		rule = RuleDropped
+	case kind == applied.NotUpdated:
+		rule = RuleNotUpdated
 	}
-	d.add(finding.Finding{Rule: rule, Severity: finding.Warning, File: layout.ApplicationFile(d.id), Message: why, Next: kind.RemovalAdvice(d.id)})
+	d.add(finding.Finding{Rule: rule, Severity: finding.Warning, File: layout.ApplicationFile(d.id), Message: why, Next: kind.Advice(d.id)})
 }
 
 // hasWrittenFile reports whether migrate, reconcile or the controller has made the last change of the app's Application file. A file

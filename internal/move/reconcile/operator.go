@@ -98,7 +98,7 @@ func (d *decision) followOperator(ctx context.Context) error {
 	default:
 		d.warnOfAbandoned(abandoned, why)
 	}
-	if d.file == nil && abandoned == applied.Dropped { // Someone is about to remove the app.
+	if d.file == nil && abandoned.IsLeft() { // Someone is about to remove the app.
 		return nil
 	}
 	written, found := d.applied.Get(d.id)

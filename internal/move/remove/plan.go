@@ -107,6 +107,7 @@ func (p *Plan) warnUnknown(ctx context.Context) error {
 // decide sets the plan's action, findings and steps from p.live.
 func (p *Plan) decide(ctx context.Context) error {
 	p.Findings = []finding.Finding{}
+	p.rootAppErrors = 0
 	if p.live == nil {
 		p.Action, p.Reason = Gone, "there is no Application "+p.name
 		if err := p.warnUnknown(ctx); err != nil {

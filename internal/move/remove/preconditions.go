@@ -32,6 +32,9 @@ func (p *Plan) checkPreconditions(ctx context.Context) error {
 	if p.in.Abandoned != nil {
 		_, isAbandoned, _ = p.in.Abandoned(p.id)
 	}
+	if _, hasValues, _ := p.in.Repo.HeadFile(layout.ManagedFile(p.id)); isAbandoned && hasValues { // Only advice depends on this file.
+		p.leftoverFolder = layout.ValueFolder(p.id)
+	}
 	known := isAbandoned || p.checkGates(severity)
 	if err := p.checkParents(ctx, severity); err != nil {
 		return err
@@ -154,10 +157,12 @@ func (p *Plan) checkParents(ctx context.Context, severity finding.Severity) erro
 		child := parent.Child(p.in.Namespace, p.name)
 		switch {
 		case child.Listed && !child.Gone:
+			p.rootAppErrors++
 			p.add(severity, RuleRootApp, "Application "+name+" still sees it in git and would recreate it",
 				"push the file's removal, then wait or refresh: "+
 					finding.Command("kubectl annotate applications.argoproj.io", name, "-n", p.in.Namespace, "argocd.argoproj.io/refresh=normal"))
 		case parent.Syncing():
+			p.rootAppErrors++
 			p.add(severity, RuleRootApp, "Application "+name+" is syncing and may recreate it", "wait for the sync to finish")
 		}
 	}

@@ -20,6 +20,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/preflight"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -123,6 +124,10 @@ type Plan struct {
 	name    string
 	id      app.ID // zero if only the Application's name is known
 	live    *argocd.Application
+	// rootAppErrors counts the errors that end once a parent has read and synced the removal of the Application file.
+	rootAppErrors int
+	// leftoverFolder is the result of LeftoverFolder.
+	leftoverFolder string
 }
 
 // Count is the number of resources of one kind.
@@ -159,6 +164,16 @@ const (
 
 // Refused reports whether a finding blocks the removal.
 func (p *Plan) Refused() bool { return preflight.Stops(p.Findings) }
+
+// AwaitsRootApp reports whether the removal is blocked only because the root app has not yet read or synced the removal of the file.
+func (p *Plan) AwaitsRootApp() bool {
+	errorsFound := group.Where(p.Findings, func(f finding.Finding) bool { return f.Severity == finding.Error })
+	return len(errorsFound) > 0 && len(errorsFound) == p.rootAppErrors
+}
+
+// LeftoverFolder returns the folder with the value files of an app that the platform no longer has, or "" if there is none. The files of
+// a disabled app are no leftovers, because they apply again once it is enabled.
+func (p *Plan) LeftoverFolder() string { return p.leftoverFolder }
 
 // Writes reports whether Carry would change the cluster.
 func (p *Plan) Writes() bool { return p.Action == Remove || p.Action == Orphan }

@@ -8,7 +8,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/controllerstatus"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/preflight"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
-	"github.com/kubectl-apl/kubectl-apl/internal/move/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/clusterguard"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -27,7 +26,7 @@ func (r *reporter) update(ctx context.Context, id app.ID, found repoApp) error {
 	if live := r.live[id]; live != nil {
 		result.arrival = r.judge.Of(ctx, live)
 	}
-	result.isGone = r.live[id] == nil && !r.written[id.Name()] && applied.WasDeleted(ctx, r.log(), id)
+	result.removed = r.removed(ctx, id)
 	if result.arrival.State == synced.Refused {
 		result.wayBack = r.wayBack(ctx, id, r.live[id])
 	}
@@ -95,8 +94,8 @@ func (r *reporter) classify(id app.ID, result entry) entry {
 		stage = result.oldClone
 	case lag.code == controllerstatus.FilesMissing || lag.code == controllerstatus.RepoDiffers: // Argo CD's errors are only their effect.
 		stage = lag
-	case result.isGone:
-		stage = reason{codeDisabled, "apl-operator has deleted it; its value files stay in git", "", false}
+	case result.removed.why != "":
+		stage = result.removed
 	case abandoned.waits && !disabled.waits && !isExcluded:
 		stage = abandoned
 	case disabled.why != "" && !isExcluded:

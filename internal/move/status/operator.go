@@ -108,6 +108,7 @@ func (r *reporter) readGates() {
 		return
 	}
 	r.gate = gates.Gate
+	r.hasDropped = gates.HasDropped
 }
 
 // disabled returns the reason for an app that the settings disable, and the zero reason for other apps.

@@ -37,6 +37,8 @@ type reporter struct {
 	wanted map[app.ID]bool
 	// gate reports whether the settings enable an app. It is nil without a repo.
 	gate func(app.ID) (on, known bool, why string)
+	// hasDropped reports whether the platform's version has dropped an app. It is nil without a repo.
+	hasDropped func(app.ID) bool
 	// applied holds what apl-operator has applied. It is nil until it is needed, and again once an Application has changed.
 	applied *applied.Platform
 	// isOtherCluster is true if the guard keeps the root app from applying anything.
@@ -71,8 +73,8 @@ type entry struct {
 	cloneIsBehind bool
 	// arrival is what the app's sync status is worth.
 	arrival synced.Verdict
-	// isGone is true if the operator has deleted the app, and only its value files are left.
-	isGone bool
+	// removed is the zero reason unless the platform no longer has the app, and only its value files are left.
+	removed reason
 	// wayBack says how to undo a change that is refused.
 	wayBack finding.Advice
 	// oldClone explains that the clone is of a repo or branch that Argo CD has left.

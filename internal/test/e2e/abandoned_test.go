@@ -149,9 +149,8 @@ func (u *unattended) switchOnAgain() {
 	u.eventually(func() error { return contains(field(u.app(switchedOffApp), "spec", "sources"), "values.custom.yaml") })
 }
 
-// removeDropped does what status advises. The settings still enable the app, as they may after a real upgrade.
+// removeDropped does what status advises.
 func (u *unattended) removeDropped() {
-	u.setApp("mailer-cache", "enabled: true")
 	u.run("cd values; git pull -q; git rm -q " + applicationFile(droppedApp) + "; git commit -qm 'Remove the cache'; git push -q")
 	u.aplSays("remove mail/mailer-cache --yes", 0)
 	u.eventually(func() error {

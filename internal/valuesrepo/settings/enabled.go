@@ -66,6 +66,9 @@ func (f EnabledFlags) AlwaysInstalled(id app.ID) (on, known bool, why string) {
 	return true, true, "App Platform " + version + " always installs it"
 }
 
+// HasDropped is like the function HasDropped, for the version that the settings name.
+func (f EnabledFlags) HasDropped(id app.ID) bool { return f.settings.HasDropped(id) }
+
 // readAppFlag reads a flag from env/apps. If the flag is not set there, it returns the given reading unchanged. An
 // unreadable file makes the flag unknown, so that it cannot cause a removal.
 func (f EnabledFlags) readAppFlag(flag Flag, other Reading) Reading {

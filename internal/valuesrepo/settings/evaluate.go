@@ -70,6 +70,9 @@ func (s *Settings) Gate(id app.ID) (on, known bool, why string) {
 	return v.State == On, v.State != Unknown, v.Why()
 }
 
+// HasDropped is like the function HasDropped, for the version that the settings name.
+func (s *Settings) HasDropped(id app.ID) bool { return HasDropped(s.version(), id) }
+
 func (s *Settings) verdict(gate Gate) Verdict {
 	v := Verdict{State: On, Gate: gate.String()}
 	if gate.Always() {

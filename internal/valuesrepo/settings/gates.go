@@ -100,7 +100,35 @@ func GatesOf(version string) []Gate {
 // The minor versions of the platform that the table knows.
 const oldestKnown, newestKnown = "6.0", "7.0"
 
+// Lists reports whether a version of the platform has a release, enabled or not. isKnown is false unless the table knows both.
+func Lists(version string, id app.ID) (isListed, isKnown bool) {
+	_, knowsVersion := knownMinor(version)
+	_, knowsRelease := gateIn(Gates(), id)
+	if !knowsVersion || !knowsRelease {
+		return false, false
+	}
+	_, isListed = gateIn(GatesOf(version), id)
+	return isListed, true
+}
+
+// HasDropped reports whether a release has ended with a version of the platform, or before it. For example, Keycloak ends with v7.0.
+func HasDropped(version string, id app.ID) bool {
+	minor, _ := knownMinor(version)
+	hasEnded := false
+	for _, row := range gateTable() {
+		if minor == nil || !slices.Contains(strings.Fields(row.releases), id.String()) {
+			continue
+		}
+		if !row.hasEndedBy(minor) {
+			return false
+		}
+		hasEnded = true
+	}
+	return hasEnded
+}
+
 // knownMinor returns the minor version of a release or a release candidate, and reports whether the table knows it.
+// The minor version is nil for any other revision, such as a branch.
 func knownMinor(version string) (*semver.Version, bool) {
 	release, err := semver.StrictNewVersion(strings.TrimPrefix(argocd.ShortRevision(version), "v"))
 	if err != nil {
@@ -121,8 +149,11 @@ type gateRow struct {
 
 func (r gateRow) holdsFor(minor *semver.Version) bool {
 	hasBegun := r.since == "" || !minor.LessThan(semver.MustParse(r.since))
-	hasEnded := r.before != "" && !minor.LessThan(semver.MustParse(r.before))
-	return hasBegun && !hasEnded
+	return hasBegun && !r.hasEndedBy(minor)
+}
+
+func (r gateRow) hasEndedBy(minor *semver.Version) bool {
+	return r.before != "" && !minor.LessThan(semver.MustParse(r.before))
 }
 
 // appFlag returns the flag apps.NAME.enabled, or apps.NAME.KEYS if keys are given.

@@ -28,7 +28,7 @@ groups:
           severity: warning
         annotations:
           summary: apl-operator no longer writes a moved app.
-          description: The platform has deleted or dropped {{ "{{ $labels.app }}" }}, which gets no more updates. Run kubectl apl status.
+          description: apl-operator has not written {{ "{{ $labels.app }}" }}, so it gets no updates. Run kubectl apl status.
       - alert: AplOverrideConflict
         expr: max(apl_controller_override_conflicts) > 0
         for: 15m
