@@ -1,3 +1,5 @@
+//go:build apiserver || e2e
+
 package testcluster
 
 import (
