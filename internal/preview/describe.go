@@ -79,14 +79,14 @@ func (d *describer) start(app *rendered.Comparison, m *secrets.Masker) *descript
 
 // tryKeys renders the app again, to find the overrides that a new chart rejects or ignores, the new keys that its
 // charts do not read, and the entries of Kustomize that match nothing.
-func (c *description) tryKeys(ctx context.Context) {
+func (c *description) tryKeys(ctx context.Context, changesObjects bool) {
 	c.PairAllCharts(func(before, after *rendered.Release) {
 		if after.In.Tool == render.ToolKustomize {
 			c.kustomizedLayers = append(c.kustomizedLayers, after.Layers...)
 		}
 		c.checkUpgrade(ctx, before, after)
 		if c.checksKeys {
-			c.checkNewKeys(ctx, before, after)
+			c.checkNewKeys(ctx, before, after, changesObjects)
 			c.overridden = append(c.overridden, rendered.OverriddenValues(before, after)...)
 		}
 	})

@@ -88,6 +88,65 @@ func TestPodsThatCannotStart(t *testing.T) {
 	})
 }
 
+func TestValuesWithoutEffect(t *testing.T) {
+	app := func(options string) files {
+		return files{"apps.yaml": previewtest.App("web", "path: web, helm: {valueFiles: [/all.txt, /prod.txt], "+options+"}")}
+	}
+	prod := func(values string) files { return files{"prod.txt": values} }
+	template := previewtest.ConfigMap("web", `{{ .Values.size }}-{{ (.Values.image).tag | default "latest" }}`)
+	common := previewtest.Join(previewtest.Chart("web", "{size: small, image: {tag: a}}\n", template), app(""), prod("size: large"), files{"all.txt": "{}"})
+	renamed := previewtest.Chart("web", "{scale: small, image: {tag: a}}\n", strings.Replace(template, ".size", ".scale", 1))
+	runGateCases(t, common, map[string]harmCase{
+		"a key that the chart reads":    {change: prod("size: huge")},
+		"a new key that it does not":    {change: prod("{size: large, image: {tga: b}}"), want: "key-without-effect"},
+		"another value for such a key":  {base: prod("image: {tga: b}"), change: prod("image: {tga: c}"), want: "key-without-effect"},
+		"another key beside it changes": {base: prod("image: {tga: b}"), change: prod("image: {tga: b, tag: a}")},
+		"it goes":                       {base: prod("image: {tga: b}"), change: prod("{}")},
+		"it holds an anchor":            {base: prod("{release: &a b, image: {tag: *a}}"), change: prod("{release: &a c, image: {tag: *a}}")},
+		"the chart drops a key":         {change: renamed, want: "custom-without-effect"},
+		"a later file wins":             {change: files{"all.txt": "size: huge"}, want: "change-overridden"},
+		"a null in a value file":        {change: prod("{size: large, image: null}")},
+		"a null in the Application":     {change: app("valuesObject: {image: null}"), want: "null-dropped"},
+	})
+}
+
+func TestEntryWithoutEffect(t *testing.T) {
+	tagging := func(image string) files {
+		return files{"web/kustomization.yaml": "resources: [web.yaml]\nimages: [{name: " + image + ", newTag: '2'}]\n"}
+	}
+	runGateCases(t, previewtest.Join(plainApp(), files{"web/kustomization.yaml": "resources: [web.yaml]\n"}), map[string]harmCase{
+		"the image of a container": {change: tagging("web")},
+		"another image":            {change: tagging("shop"), want: "entry-unmatched"},
+	})
+}
+
+func TestStepsOfARollingSync(t *testing.T) {
+	set := func(syncPolicy string) files {
+		return files{"set.yaml": `apiVersion: argoproj.io/v1alpha1
+kind: ApplicationSet
+metadata: {name: web}
+spec:
+  generators: [list: {elements: [env: dev, env: prod]}]
+  strategy:
+    type: RollingSync
+    rollingSync: {steps: [matchExpressions: [{key: env, operator: In, values: [dev]}], matchExpressions: [{key: env, operator: In, values: [prod]}]]}
+  template:
+    metadata: {name: '{{env}}', labels: {env: '{{env}}'}}
+    spec:
+      project: default
+      destination: {name: in-cluster, namespace: '{{env}}'}
+      source: {repoURL: "` + previewtest.URL + `", path: '{{env}}'}
+      syncPolicy: {` + syncPolicy + "}\n"}
+	}
+	web, old := webWith(""), previewtest.ConfigMap("old", "1")
+	common := files{"dev/web.yaml": web, "dev/old.yaml": old, "prod/web.yaml": web, "prod/old.yaml": old}
+	runGateCases(t, common, map[string]harmCase{
+		"an object stays in the first step": {base: set(""), change: files{"dev/old.yaml": previewtest.Removed}, want: "rolling-sync-stalls"},
+		"one stays in the last step":        {base: set(""), change: files{"prod/old.yaml": previewtest.Removed}},
+		"the set prunes it":                 {base: set("automated: {prune: true}"), change: files{"dev/old.yaml": previewtest.Removed}},
+	})
+}
+
 func TestValuesThatReachASecret(t *testing.T) {
 	const (
 		token    = "q8W7e6R5t4Zx9Lk2Mn3B"

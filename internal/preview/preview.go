@@ -206,7 +206,7 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	descriptions := make([]*description, len(comparisons))
 	err = concurrent.EachReporting(ctx, request.Progress, "checking apps", comparisons, func(i int, c *rendered.Comparison) {
 		descriptions[i] = d.start(c, maskers[i])
-		descriptions[i].tryKeys(ctx)
+		descriptions[i].tryKeys(ctx, len(effects[i].Objects) > 0)
 	})
 	if err != nil {
 		return nil, err

@@ -15,19 +15,38 @@ import (
 )
 
 // checkNewKeys tries whether the chart reads the keys that the change adds to the user's values, or to the values.yaml of a
-// chart in this repo for its dependencies.
-func (c *description) checkNewKeys(ctx context.Context, before, after *rendered.Release) {
+// chart in this repo for its dependencies. If no object changes, a key of the user counts as new also if it gets another value.
+// Beside a changed object, such a key may hold an anchor.
+func (c *description) checkNewKeys(ctx context.Context, before, after *rendered.Release, changesObjects bool) {
 	if !c.HasObjects() {
 		return
 	}
 	_, custom := after.Overrides()
-	c.addUnreadKeys(drift.UnreadKeys(ctx, c.trial(after), before.Values, custom), after.Layers)
+	known := before.Values
+	if !changesObjects {
+		known = withoutEditedKeys(before, custom)
+	}
+	c.addUnreadKeys(drift.UnreadKeys(ctx, c.trial(after), known, custom), after.Layers)
 	if len(before.Defaults) == 0 || len(after.Defaults) == 0 {
 		return
 	}
 	was, is := before.Defaults[0], after.Defaults[0]
 	hasTemplates := changeset.Has(c.apps.Work.Tree, path.Join(path.Dir(is.File), "templates"))
 	c.addUnreadKeys(drift.UnreadInWrapper(ctx, c.trial(after), was.Values, is.Values, hasTemplates), after.Defaults)
+}
+
+// withoutEditedKeys returns the earlier values without the keys that only the user has set, and that have another value in custom.
+func withoutEditedKeys(before *rendered.Release, custom object) object {
+	known := before.Values
+	managed, earlier := before.Overrides()
+	for _, leaf := range values.Leaves(earlier, nil) {
+		_, isManaged := values.Lookup(managed, leaf.Path)
+		now, isKept := values.Lookup(custom, leaf.Path)
+		if len(leaf.Path) > 0 && isKept && !isManaged && !values.Equal(leaf.Value, now) {
+			known = values.Without(known, leaf.Path)
+		}
+	}
+	return known
 }
 
 // addUnreadKeys points each finding at the layer that sets its key.

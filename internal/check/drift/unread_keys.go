@@ -56,7 +56,7 @@ func unreadAmong(ctx context.Context, app cause.App, defaults object, unknown []
 			continue
 		}
 		found = append(found, finding.Finding{
-			Rule: ruleUnreadKey, Severity: finding.Warning, Path: key.Path, Message: "the chart does not read this new key",
+			Rule: ruleUnreadKey, Severity: finding.Warning, Path: key.Path, Message: "the chart does not read this key",
 			Next: finding.Prose(adviceFor(at, defaults)),
 		})
 	}

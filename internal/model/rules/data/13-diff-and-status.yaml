@@ -521,10 +521,10 @@ rules:
 - id: key-without-effect
   severity: warning
   class: futile
-  meaning: the chart does not read a new key
+  meaning: the chart does not read a new or changed key
   cause: >-
     With `--base`: the change adds a key that the chart's defaults lack, and the chart renders the same objects without
-    it. Most often it is misspelt, or at the wrong depth.
+    it. Most often it is misspelt, or at the wrong depth. Another value for such a key counts too, if no object of the app changes.
   fix: Compare the key with the chart's `values.yaml`.
   example: |-
     image:
