@@ -24,6 +24,7 @@ const (
 	forbidden   verdict = "Pod Security forbids its pods"
 	leavesNodes verdict = "a DaemonSet leaves nodes, or a database goes back"
 	idle        verdict = "it has no effect on the pods"
+	misleads    verdict = "a variable comes too early, or a password is random"
 	overwrites  verdict = "it overwrites the object of another app"
 	collides    verdict = "it fails because of another app"
 )
@@ -185,6 +186,8 @@ func objectChanges() []objectChange {
 			"env: []", "env: [{name: A, valueFrom: {configMapKeyRef: {name: keys, key: b}}}]"),
 
 		edit("printed-map", clientSide, idle, aConfigMap, "level: info", "level: 'map[kind:a]'"),
+		add("random-password", clientSide, misleads, "{apiVersion: v1, kind: CONFIDENTIAL, metadata: {name: a}, stringData: {word: RANDOM}}"),
+		edit("early-variable", clientSide, misleads, aDeployment, "env: []", "env: [{name: URL, value: '$(HOST)'}, {name: HOST, value: db}]"),
 		edit("service-without-pods", clientSide, breaks, aDeployment+", "+with(aService, "spec: {ports", "spec: {selector: {app: a}, ports"),
 			"selector: {app: a}", "selector: {app: b}"),
 		remove("pruned-workload", syncs, aDeployment),

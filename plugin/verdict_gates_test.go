@@ -1,7 +1,8 @@
 package plugin_test
 
 import (
-	"maps"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -10,22 +11,11 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/rules"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
-
-// rulesWithOtherTests names the test of each rule that stops a write, and that no change of objects alone can bring.
-var rulesWithOtherTests = map[string]string{
-	"TestEachClass":                "objects-unchecked",
-	"the scripts values_set*":      "unknown-key value-emptied custom-without-effect key-without-effect change-overridden null-dropped",
-	"the scripts diff_base*":       "entry-unmatched variable-order password-random chart-key-gone rolling-sync-stalls signature-required",
-	"the scripts of chart":         "upgrade-breaking adopt-unproven adopt-objects adopt-prunes",
-	"the scripts of their command": "undo-overwrites apply-overwrites root-app-stalls root-app-failing remove-data object-pruned object-immutable",
-	// The preview has these problems as refused, object-dropped and preview-failed.
-	"the other columns of TestOneVerdict": "chart-refused values-dropped values-render app-at-risk object-refused",
-}
 
 // throughJob runs the preview of the CI job. It also fails for a rule that stops a write, and that has neither a change nor another test.
 func throughJob(t *testing.T, changes []objectChange) map[string]observed {
@@ -39,18 +29,15 @@ func throughJob(t *testing.T, changes []objectChange) map[string]observed {
 	site.writeCustomFiles(t, changes)
 	site.decode(t, &report, "diff", "--base", "HEAD", "--fail-on", "harm")
 	got := map[string]observed{}
-	tested := strings.Fields(strings.Join(slices.Collect(maps.Values(rulesWithOtherTests)), " "))
+	var stops []string
 	for _, a := range report.Apps {
 		if a.Stops != nil {
 			got[a.Name] = observed{blocks, strings.Join(a.Stops, ", ")}
 		}
-		tested = append(tested, a.Stops...)
+		stops = append(stops, a.Stops...)
 	}
-	for _, rule := range rules.All() {
-		stopsWrite := strings.Contains(rule.Severity, "warning") && rule.WarningClass() != rules.Notice
-		if stopsWrite && !slices.Contains(tested, rule.ID) {
-			t.Errorf("the rule %s stops a write; add a change to objectChanges, or name its test in rulesWithOtherTests", rule.ID)
-		}
+	for _, fault := range faultsOfList(ruleTests(), stoppingRules(), stops) {
+		t.Error(fault)
 	}
 	return got
 }
@@ -77,14 +64,23 @@ func throughHook(t *testing.T, changes []objectChange) map[string]observed {
 	}
 }
 
-// TestEachWriterHasItsTest fails for a command that can lose data, and that no test takes through the rules.
+// TestEachWriterHasItsTest fails for a command that can lose data, and that no test takes through the rules. A command that needs a
+// cluster or environments has a script instead of a place in classWriters. That script must expect it to ask for the consent.
 func TestEachWriterHasItsTest(t *testing.T) {
 	t.Parallel()
-	scripts := []string{"collect", "chart", "rollback", "remove"} // These have scripts, since most need a cluster or environments.
+	var asking []string
+	for _, script := range fixture.Must(filepath.Glob("../testdata/*/*.txtar")) {
+		for _, step := range stepsOf(fixture.Must(os.ReadFile(script))) {
+			if hasWord(step.expected, "--"+decision.LossFlag) {
+				asking = append(asking, step.command)
+			}
+		}
+	}
 	var visit func(cmd *cobra.Command, name string)
 	visit = func(cmd *cobra.Command, name string) {
-		if cmd.Flags().Lookup(decision.LossFlag) != nil && classWriters()[name] == nil && !slices.Contains(scripts, name) {
-			t.Errorf("%s writes, so add it to classWriters", cmd.CommandPath())
+		isRun := func(line string) bool { return strings.Contains(line+" ", " kubectl-apl "+name+" ") }
+		if cmd.Flags().Lookup(decision.LossFlag) != nil && classWriters()[name] == nil && !slices.ContainsFunc(asking, isRun) {
+			t.Errorf("%s writes, so add it to classWriters, or let a script expect that it asks for --%s", cmd.CommandPath(), decision.LossFlag)
 		}
 		for _, below := range cmd.Commands() {
 			visit(below, name)

@@ -18,11 +18,11 @@ import (
 
 // verbatimTemplate renders the managed objects, or the custom ones in next once the platform lets them through. So a change
 // can come from an edit or from an update, and has a custom value as its cause either way. Helm by itself knows no kinds, so a
-// command that forgets the cluster's APIs sees no change.
+// command that forgets the cluster's APIs sees no change. Values may hold no Secret, so the template makes that kind.
 const verbatimTemplate = `{{- range and .Values.takesNext (.Capabilities.APIVersions.Has "v1/ConfigMap") .Values.next | default .Values.objects }}
 {{- with .fail }}{{ fail . }}{{ end }}
 ---
-{{ toYaml . | replace "RANDOM" (randAlpha 5 | lower) }}
+{{ toYaml . | replace "RANDOM" (randAlpha 5 | lower) | replace "CONFIDENTIAL" "Secret" }}
 {{- end }}
 `
 
@@ -70,7 +70,7 @@ Capabilities:
   KubeVersion: v1.36.4
   APIVersions: [v1/ConfigMap, v1/PersistentVolumeClaim, apps/v1/Deployment, apps/v1/StatefulSet, apps/v1/DaemonSet, batch/v1/Job, discovery.k8s.io/v1/EndpointSlice,
     rbac.authorization.k8s.io/v1/RoleBinding, rbac.authorization.k8s.io/v1/ClusterRole, apiextensions.k8s.io/v1/CustomResourceDefinition,
-    v1/Service, v1/LimitRange, autoscaling/v2/HorizontalPodAutoscaler,
+    v1/Secret, v1/Service, v1/LimitRange, autoscaling/v2/HorizontalPodAutoscaler,
     argoproj.io/v1alpha1/Application, alarms.example.test/v1/Alarm, monitoring.coreos.com/v1/Prometheus]
 Installation:
   Namespace: argocd

@@ -22,6 +22,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -281,6 +282,7 @@ func TestObjects(t *testing.T) {
 			if len(same.Findings) != 3+1 || !strings.Contains(same.Findings[0].Message+same.Findings[1].Message, "ConfigMap web/left: would be pruned, despite helm.sh/resource-policy: keep") {
 				t.Errorf("what is pruned and should not is told: %+v", same.Findings)
 			}
+			fixture.Same(t, "the rule of a pruned object", same.Findings[1].Rule, compare.RulePruned)
 			if diff := cmp.Diff([]string{"ConfigMap web/left", "PersistentVolumeClaim web/data", "PersistentVolumeClaim web/safe", "StatefulSet.apps web/old"}, same.OnlyLive); diff != "" || len(same.Objects) > 0 || same.Hooks != 1 {
 				t.Errorf("what was applied does not differ: %v %+v\n%s", changes(same), same.Findings, diff)
 			}

@@ -20,6 +20,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/schema"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -319,6 +320,27 @@ func TestCompare(t *testing.T) {
 				t.Errorf("%s: broken %v, and findings %v", c.reason, r.Broken(), all)
 			}
 		})
+	}
+}
+
+func TestChangesAsFindings(t *testing.T) {
+	defaults := func(text string) map[string]string { return map[string]string{"values.yaml": text} }
+	allowing := func(more string) map[string]string {
+		return map[string]string{"values.schema.json": fmt.Sprintf(closed, more)}
+	}
+	for name, tc := range map[string]struct {
+		before, after map[string]string
+		want          string
+	}{
+		"a key comes":            {before: defaults("a: 1"), after: defaults("{a: 1, old: 1}")},
+		"a default goes":         {before: defaults("{a: 1, old: 1}"), after: defaults("a: 1"), want: "warning chart-key-gone old"},
+		"the schema loses a key": {before: allowing(`,"old":{}`), after: allowing(""), want: "error chart-key-gone old"},
+	} {
+		var got []string
+		for _, f := range report(t, tc.before, tc.after, "", "").All() {
+			got = append(got, fmt.Sprint(f.Severity, " ", f.Rule, " ", f.Path))
+		}
+		fixture.Same(t, name, strings.Join(got, ", "), tc.want)
 	}
 }
 

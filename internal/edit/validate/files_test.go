@@ -120,6 +120,20 @@ func TestValidateGeneratedSecrets(t *testing.T) {
 	})
 }
 
+func TestValidateRisks(t *testing.T) {
+	t.Parallel()
+	enforcing := func(level string) previewtest.Files {
+		return previewtest.Files{
+			"base/a.yaml": webManifest + "      hostNetwork: true\n",
+			"base/b.yaml": "{apiVersion: v1, kind: Namespace, metadata: {name: shop, labels: {pod-security.kubernetes.io/enforce: " + level + "}}}\n",
+		}
+	}
+	runFileCases(t, map[string]fileCase{
+		"Pod Security allows the pods": {committed: enforcing("privileged")},
+		"it forbids them":              {committed: enforcing("baseline"), want: "warning app-at-risk base/a.yaml:8"},
+	})
+}
+
 func TestValidateUnmatchedEntries(t *testing.T) {
 	t.Parallel()
 	const (
