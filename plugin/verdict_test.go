@@ -63,7 +63,7 @@ var policies = map[verdict]policy{
 	losesData:     {asks, asks, passes, blocks},
 	breaks:        {asks, asks, passes, blocks},
 	idle:          {asks, warns, passes, blocks},
-	misleads:      {asks, warns, passes, passes},
+	misleads:      {asks, warns, passes, blocks},
 	overwrites:    {asks, asks, passes, passes},
 	forbidden:     {asks, asks, warns, blocks},
 	leavesNodes:   {asks, asks, passes, blocks},

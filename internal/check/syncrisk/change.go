@@ -21,7 +21,7 @@ type State struct {
 	Namespace, Cluster string
 	// Texts holds the rendered documents, with their random parts pinned.
 	Texts []manifest.Text
-	// Reseeded returns the documents with other random parts. It is called only for a refused update, and may be nil.
+	// Reseeded returns the documents with other random parts. It is called only for a refused update or a changed Secret, and may be nil.
 	Reseeded func(context.Context) ([]manifest.Text, error)
 	// Releases holds the charts among the sources.
 	Releases []helmtemplate.Input

@@ -19,15 +19,17 @@ const RuleRandomSecret = "password-random"
 // certificateKey matches the keys of a Secret that hold a certificate or its key. A chart makes those together with all that trusts them.
 var certificateKey = regexp.MustCompile(`(?i)\.(crt|key|pem)$|^(ca|cert|key)$|cert`)
 
-// RandomSecrets returns a warning for each Secret among some edits that gets random data by the change. Argo CD's lookup finds no live
+// randomSecrets returns a warning for each Secret among some edits that gets random data by the change. Argo CD's lookup finds no live
 // object, so a chart that keeps its password under helm upgrade replaces it in each sync.
-func RandomSecrets(ctx context.Context, c Change, edits []Edit) (notes []Note) {
-	secrets := group.Where(edits, func(e Edit) bool { return e.ID.Group == "" && e.ID.Kind == "Secret" && e.IsSent() })
-	if len(secrets) == 0 || c.IsAssumed {
+func (s *syncing) randomSecrets(ctx context.Context, edits []Edit) (notes []Note) {
+	isSecret := func(e Edit) bool { return e.ID.Group == "" && e.ID.Kind == "Secret" }
+	secrets := group.Where(edits, func(e Edit) bool { return isSecret(e) && e.Change != "" && e.IsSent() })
+	isNoChange := s.Everything && len(s.Before.Texts) == 0 // The caller checks an app as it is.
+	if len(secrets) == 0 || s.IsAssumed || isNoChange {
 		return nil
 	}
-	before, after := c.Before.randomData(ctx), c.After.randomData(ctx)
-	kept := findIgnoring(Change{Before: c.After, After: c.After})
+	before, after := s.Before.randomData(ctx), s.After.randomData(ctx)
+	kept := findIgnoring(Change{Before: s.After, After: s.After})
 	for _, e := range secrets {
 		left, _ := dryrun.Ignore(e.ID, kept.rules, e.After.Tree, e.After.Tree).Left()
 		var keys []string

@@ -14,7 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// This file finds what an app provides too late, and the variables that it no longer provides.
+// This file finds what an app provides too late.
 
 // lateObjects finds the pods of a hook or of an early wave that need a new object of a later step. The sync waits for those pods,
 // so it never gets to that step.
@@ -53,54 +53,4 @@ func (x *index) ordersObjects(ctx context.Context, p *graph.Pair) bool {
 	return slices.ContainsFunc(texts, func(t manifest.Text) bool {
 		return strings.Contains(t.Content, "/hook") || strings.Contains(t.Content, syncrules.WaveAnnotation)
 	})
-}
-
-// lateVariables finds a variable that refers to one further down its list, so that the pod gets the text $(NAME). That is a risk if
-// the reference has worked before. Otherwise the text may be meant, and it is a warning.
-func (x *index) lateVariables(_ context.Context, p *graph.Pair) (problems []Problem) {
-	for _, e := range x.edits(p) {
-		if !e.IsSent() {
-			continue
-		}
-		o := e.Placed()
-		earlier := references.VariableUses(e.PlacedBefore())
-		for _, use := range references.VariableUses(o) {
-			old := slices.IndexFunc(earlier, use.Same)
-			if !use.IsEarly || (old >= 0 && earlier[old].IsEarly) {
-				continue
-			}
-			reason := "the variable " + use.In + " stands before " + use.Name + ", so it gets the text $(" + use.Name + ")"
-			next := "put " + use.Name + " first, also in a patch that has " + use.In
-			if old >= 0 && !use.HasEnvFrom {
-				problems = append(problems, Problem{Pair: p, Object: o, Risk: newRisk(syncrisk.BrokenReference, use.At, reason, finding.Prose(next), "")})
-				continue
-			}
-			if use.HasEnvFrom {
-				reason += ", or the value from envFrom"
-			}
-			note := newNote(p, RuleVariableOrder, finding.Warning, nameOf(o.ID)+": "+reason, finding.Prose(next)).about(o)
-			note.Note.At = use.At
-			problems = append(problems, note)
-		}
-	}
-	return onePerReason(problems)
-}
-
-// lostVariables finds a $(NAME) whose container no longer defines NAME, and cannot get it from envFrom.
-func (x *index) lostVariables(_ context.Context, p *graph.Pair) (problems []Problem) {
-	for _, e := range x.edits(p) {
-		if !e.IsSent() {
-			continue
-		}
-		o := e.Placed()
-		for _, v := range references.UndefinedVariables(o) {
-			if v.HasEnvFrom || !v.IsDefinedIn(e.PlacedBefore()) {
-				continue
-			}
-			reason := "the container " + v.Container + " no longer has the variable " + v.Name + ", so it gets the text $(" + v.Name + ")"
-			next := finding.Prose("keep " + v.Name + ", or change what refers to it too")
-			problems = append(problems, Problem{Pair: p, Object: o, Risk: newRisk(syncrisk.BrokenReference, v.At, reason, next, "")})
-		}
-	}
-	return onePerReason(problems)
 }

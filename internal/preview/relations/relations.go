@@ -27,7 +27,6 @@ const (
 	RuleUnknownProject   = "project-unknown"
 	RuleUnknownReference = "reference-unknown"
 	RuleMisspelt         = "reference-misspelt"
-	RuleVariableOrder    = "variable-order"
 	RuleTargetPort       = "target-port"
 )
 
@@ -66,7 +65,7 @@ func Find(ctx context.Context, c Change) []Problem {
 	stages := []stage{
 		(*index).strayApplication, (*index).notPermitted, (*index).sharedObjects, (*index).missingNamespaces, (*index).refusedNamespace,
 		(*index).brokenByDefinitions, (*index).olderVersions, (*index).forbiddenPods, (*index).limitedPods, (*index).movedSeals,
-		(*index).brokenByLosses, (*index).newReferences, (*index).lateObjects, (*index).lateVariables, (*index).lostVariables,
+		(*index).brokenByLosses, (*index).newReferences, (*index).lateObjects,
 		(*index).movedPorts, (*index).updatedImages, (*index).neededSignature,
 	}
 	found := make([][]Problem, len(c.Pairs))

@@ -26,9 +26,7 @@ func Predict(ctx context.Context, j syncrisk.Judge, apps []*Comparison, answers 
 	effects := make([]syncrisk.Assessment, len(apps))
 	_ = concurrent.Each(ctx, apps, func(i int, c *Comparison) {
 		if c.HasObjects() {
-			change := changeOf(ctx, c)
-			effects[i] = j.Objects(ctx, change)
-			effects[i].Notes = append(effects[i].Notes, syncrisk.RandomSecrets(ctx, change, effects[i].Edits)...)
+			effects[i] = j.Objects(ctx, changeOf(ctx, c))
 			awaitCorrection(c.Pair, effects[i].Objects, answers)
 			doubtArguments(c.Pair, &effects[i])
 		}
