@@ -471,7 +471,7 @@ rules:
   cause: >-
     apl-operator sets the resources of Argo CD's application controller itself. If the pod has others, it patches the
     StatefulSet and deletes the pod. Argo CD then applies the override again, so the controller restarts about every five minutes.
-    `values`, `edit` and `collect` refuse a new or changed override of `controller.resources`, and the removal of a key there. One that git has is a warning.
+    `values`, `edit` and `collect` refuse a new or changed override of `controller.resources`, and the removal of a key there. The hook and the CI job stop a change that adds one. One that git has is a warning.
   fix: >-
     Set `resources.controller` in `env/apps/argocd.yaml` or in the console, and remove the override.
     If your platform runs no apl-operator, turn the rule off in `.apl.yaml`.
