@@ -40,6 +40,7 @@ func ruleTests() map[string]ruleTest {
 		"null-dropped":          {test: ofGate + "TestValuesWithoutEffect"},
 		"entry-unmatched":       {test: ofGate + "TestEntryWithoutEffect"},
 		"rolling-sync-stalls":   {test: ofGate + "TestStepsOfARollingSync"},
+		"platform-downgrade":    {test: "internal/preview/operator_test.go TestDowngradeOfPlatform"},
 		"value-emptied":         {test: "internal/preview/printed_values_test.go TestEmptiedValues"},
 
 		"unknown-key":      {test: ofValidate, twin: "key-without-effect"},

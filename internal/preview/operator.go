@@ -91,7 +91,32 @@ func (p *platform) addTo(report *result.Report, pairs []*graph.Pair) {
 			report.Apps = append(report.Apps, unknownRelease(d))
 		}
 	}
+	p.warnOfDowngrade(report)
 	report.Notes = slices.Concat(p.deletionNotes(), p.Notes, report.Notes)
+}
+
+// ruleDowngrade is the rule for a change that sets the platform's version back.
+const ruleDowngrade = "platform-downgrade"
+
+// warnOfDowngrade adds a warning to the entry of the settings file if the change sets the platform's version back. No render shows
+// what the earlier operator does with settings that an upgrade has migrated.
+func (p *platform) warnOfDowngrade(report *result.Report) {
+	from, to, isDowngrade := p.Downgrade()
+	if !isDowngrade {
+		return
+	}
+	file, line := p.Version()
+	i := slices.IndexFunc(report.Apps, func(a result.App) bool { return a.Name == file })
+	if i < 0 {
+		i = len(report.Apps)
+		const reason = "an earlier apl-operator reads the settings"
+		report.Apps = append(report.Apps, result.App{Name: file, File: file, Result: result.NotCompared, Cause: result.CauseOperator, Reason: reason})
+	}
+	report.Apps[i].Findings = append(report.Apps[i].Findings, finding.Finding{
+		Rule: ruleDowngrade, Severity: finding.Warning, App: file, File: file, Line: line,
+		Message: "the platform goes back from " + from + " to " + to + "; if the upgrade has migrated the settings, apl-operator can delete apps with their data",
+		Next:    "keep the version, and override the value that does harm, or upgrade to a version with a fix",
+	})
 }
 
 // unknownRelease returns the entry of a deleted release that is not in git.

@@ -1,11 +1,13 @@
 package settingschange
 
 import (
+	"fmt"
 	"math"
 	"path"
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/settings"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -108,6 +110,21 @@ func (r *Result) Version() (file string, line int) {
 		}
 	}
 	return "", 0
+}
+
+// Downgrade returns the two versions if the change sets spec.version to an earlier release, and reports whether it does.
+func (r *Result) Downgrade() (from, to string, isDowngrade bool) {
+	for _, e := range r.edits {
+		if e.file != layout.SettingsFile || e.path.String() != "spec.version" {
+			continue
+		}
+		before, wasRelease := settings.ReleaseOf(fmt.Sprint(e.before))
+		after, isRelease := settings.ReleaseOf(fmt.Sprint(e.after))
+		if wasRelease && isRelease && after.LessThan(before) {
+			return "v" + before.String(), "v" + after.String(), true
+		}
+	}
+	return "", "", false
 }
 
 // bestMatch returns the edit that makes the same change as that of a value, and shares the most trailing keys with it.

@@ -127,11 +127,17 @@ func HasDropped(version string, id app.ID) bool {
 	return hasEnded
 }
 
+// ReleaseOf parses a version of the platform. It reports false for any other revision, such as a branch.
+func ReleaseOf(version string) (*semver.Version, bool) {
+	release, err := semver.StrictNewVersion(strings.TrimPrefix(argocd.ShortRevision(version), "v"))
+	return release, err == nil
+}
+
 // knownMinor returns the minor version of a release or a release candidate, and reports whether the table knows it.
 // The minor version is nil for any other revision, such as a branch.
 func knownMinor(version string) (*semver.Version, bool) {
-	release, err := semver.StrictNewVersion(strings.TrimPrefix(argocd.ShortRevision(version), "v"))
-	if err != nil {
+	release, isRelease := ReleaseOf(version)
+	if !isRelease {
 		return nil, false
 	}
 	minor := semver.New(release.Major(), release.Minor(), 0, "", "")

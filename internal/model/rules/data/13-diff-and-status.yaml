@@ -289,6 +289,18 @@ rules:
   example: |-
     buffer: 8388608   # renders as 8.388608e+06
 
+- id: platform-downgrade
+  severity: warning
+  class: harm
+  meaning: the platform's version goes back
+  cause: >-
+    An upgrade migrates the platform's settings, and setting the version back does not undo that. The earlier apl-operator can then find an app
+    disabled, and delete it with its data. For example, v7 deletes the settings of Keycloak, so v6.6 deletes Keycloak's database.
+  fix: >-
+    Override the value that does harm, or upgrade to a version with a fix. If the upgrade never ran, accept the rule in `preview.accept`.
+  example: |-
+    spec: {version: v6.6.0}   # env/settings/otomi.yaml had v7.0.0
+
 - id: change-ignored
   severity: warning
   class: futile
