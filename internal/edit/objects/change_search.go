@@ -168,7 +168,7 @@ func (a *appChange) dropRefused(ctx context.Context, wanted []wantedObject) (all
 		if !isWanted {
 			continue
 		}
-		if refusal := rest.copiedSecret(); refusal != "" {
+		if refusal := rest.copiedSecret(ctx); refusal != "" {
 			a.outcome.Missed = append(a.outcome.Missed, w.missed(nil, refusal))
 			continue
 		}

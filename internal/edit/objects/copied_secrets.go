@@ -1,8 +1,10 @@
 package objects
 
 import (
+	"context"
 	"encoding/base64"
 	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask/marker"
@@ -10,12 +12,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 )
 
-// copiedSecret returns a refusal if a wanted field gains a secret of its app, or else "". The scan misses such a copy under a
+// copiedSecret returns a refusal if a wanted field gains a secret of its app or of another one, or else "". The scan misses such a copy under a
 // harmless key, although every report masks it.
-func (w wantedObject) copiedSecret() string {
+func (w wantedObject) copiedSecret(ctx context.Context) string {
 	fields := w.want.Fields()
 	if w.isPromoted || len(fields) == 0 {
 		return ""
@@ -30,13 +33,30 @@ func (w wantedObject) copiedSecret() string {
 		if !treediff.IsAbsent(field.Before) && hasSecret(phrase.JSON(field.Before)) {
 			continue
 		}
-		for _, leaf := range itempath.Leaves(map[string]any{"": field.After}, nil) {
-			if slices.ContainsFunc(mask.Spellings(leaf.Value), hasSecret) {
-				return w.app.shownPath(field.Path) + " has a secret of the app, which git would hold in plaintext; refer to its Secret instead"
-			}
+		isSecret := func(leaf itempath.Leaf) bool { return slices.ContainsFunc(mask.Spellings(leaf.Value), hasSecret) }
+		if slices.ContainsFunc(itempath.Leaves(map[string]any{"": field.After}, nil), isSecret) || w.app.gainsSecretOfOtherApp(ctx, field) {
+			return w.app.shownPath(field.Path) + " has the value of a Secret, which git would hold in plaintext; refer to that Secret instead"
 		}
 	}
 	return ""
+}
+
+// gainsSecretOfOtherApp reports whether a changed field gains a generated-looking text that any app of the repository puts into a
+// Secret. Only such a text costs a search of the other apps.
+func (r *renderedApp) gainsSecretOfOtherApp(ctx context.Context, field treediff.Change) bool {
+	if r.Argo == nil || len(field.Path) == 0 {
+		return false
+	}
+	before := phrase.JSON(field.Before)
+	var gained []any
+	for _, v := range secretvalues.Suspects(map[string]any{field.Path[len(field.Path)-1].Key: field.After}) {
+		for _, token := range mask.Tokens(v.Text()) {
+			if !strings.Contains(before, token) {
+				gained = append(gained, token)
+			}
+		}
+	}
+	return len(gained) > 0 && r.Argo.IsInSecret(ctx, gained)
 }
 
 // passwords returns the secrets that the scan finds in the app's values and among the entries of its Secrets. Unlike a user name or

@@ -32,7 +32,7 @@ func changeOnlyImages(ctx context.Context, repo appedit.Repo, wanted []wantedObj
 	}
 	for _, a := range apps { // This comes before the error, since the proof fails if one entry was given two tags.
 		if unwanted := a.unwantedImages(wanted); unwanted != nil {
-			const format = "the same key or line would give a wrong tag to %s; set those images apart first"
+			const format = "the same key or line would give a wrong tag to %s; first give that image a key or a line of its own, with values --set or by hand"
 			a.giveUp(fmt.Sprintf(format, phrase.List(unwanted, maxChoices)))
 			isOutdated = true
 		}

@@ -55,7 +55,7 @@ func (i *Images) CheckNotRepeated(ctx context.Context, repo *gitrepo.Repo, typed
 	if err != nil || !strings.Contains(last.Message, " from "+i.Name()+"@") {
 		return err
 	}
-	if ahead, err := repo.Ahead(ctx); err != nil || ahead == 0 {
+	if unpushed, err := repo.Outgoing(ctx); err != nil || len(unpushed) == 0 {
 		return err
 	}
 	const format = "commit %.10s has gone back already, and is not pushed, so %s now means another release; " +
