@@ -1,18 +1,22 @@
 package plugin_test
 
 import (
+	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/part"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/shared"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
@@ -70,8 +74,11 @@ func TestCurrentReleases(t *testing.T) {
 			if charts != "" {
 				verify, proven = "--verify=values", apps[tag]
 			}
-			run(fmt.Sprintf(`^%d of %[1]d apps committed.*\(%d of %[1]d proven equal, Helm v4`, apps[tag], proven),
-				"migrate", "--with-artifacts", "-f", shared.Release(t, tag, "applications.yaml"), "--backup=none", verify)
+			migrate := []string{"migrate", "--with-artifacts", "-f", shared.Release(t, tag, "applications.yaml"), "--backup=none", verify}
+			if charts == "" {
+				acceptUncheckedValues(t, repo, migrate)
+			}
+			run(fmt.Sprintf(`^%d of %[1]d apps committed.*\(%d of %[1]d proven equal, Helm v4`, apps[tag], proven), migrate...)
 			run("^PASSED", "validate", "--skip-charts="+strconv.FormatBool(charts == ""))
 			if i+1 == len(tags) {
 				return
@@ -85,4 +92,24 @@ func TestCurrentReleases(t *testing.T) {
 			run(fmt.Sprintf(`^\d+ apps: %d to update, \d+ skipped\.`, apps[next]), "reconcile", "-f", shared.Release(t, next, "applications.yaml"))
 		})
 	}
+}
+
+// acceptUncheckedValues commits an exception for each value that blocks a migration without charts, such as a logo in base64.
+func acceptUncheckedValues(t *testing.T, repo string, migrate []string) {
+	t.Helper()
+	var plan struct {
+		Apps []struct{ Findings []finding.Finding }
+	}
+	_, out, _ := runMain(t, slices.Concat(migrate, []string{"--repo", repo, "--offline", "--dry-run", "-o", "json"})...)
+	fixture.Check(t, json.Unmarshal([]byte(out), &plan))
+	settings := "secrets:\n"
+	for _, a := range plan.Apps {
+		for _, f := range a.Findings {
+			if f.Rule == secret.RuleRendered {
+				settings += fmt.Sprintf("- {app: %s, path: %q, rule: %s, reason: It is public.}\n", f.App, f.Path, f.Rule)
+			}
+		}
+	}
+	fixture.Check(t, os.WriteFile(filepath.Join(repo, layout.ConfigFile), []byte(settings), 0o600))
+	commitAll(t, repo)
 }

@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/kustomize/api/types"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
@@ -56,6 +57,35 @@ func (w *kustomizeWalk) followData(ctx context.Context, k *kustomization, source
 		entry.File = realPath(k.repo.files, entry.File)
 		w.SecretData = append(w.SecretData, entry)
 	}
+}
+
+// SecretEntriesIn returns what the generators of Secrets in the kustomization of a folder read, without a build. It passes over a file
+// that cannot be read.
+func SecretEntriesIn(dir string, read func(name string) ([]byte, error)) (entries []SecretEntry) {
+	fileAt := func(name string) File {
+		text, _ := read(path.Join(dir, name))
+		return File{Name: path.Join(dir, name), Text: text}
+	}
+	for _, name := range KustomizationFiles() {
+		declaring := fileAt(name)
+		tree, _ := values.DecodeObject(name, declaring.Text)
+		for _, generator := range kubefields.Nested[[]any](tree, "secretGenerator") {
+			own := (&secretGenerator{file: declaring}).literals(kubefields.NestedStrings(generator, "literals"))
+			for _, source := range kubefields.NestedStrings(generator, "envs") {
+				own = append(own, fileAt(source).Variables()...)
+			}
+			for _, source := range kubefields.NestedStrings(generator, "files") {
+				key, name := splitFileSource(source)
+				file := fileAt(name)
+				own = append(own, SecretEntry{Key: key, Value: string(file.Text), File: file.Name, Line: 1, IsWholeFile: true})
+			}
+			for _, entry := range own {
+				entry.Secret = kubefields.NestedString(generator, "name")
+				entries = append(entries, entry)
+			}
+		}
+	}
+	return entries
 }
 
 // literals returns the entries KEY=VALUE of the generator. Kustomize drops the quotes around a value.

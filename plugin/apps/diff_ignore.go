@@ -26,10 +26,11 @@ import (
 
 // ignoredPaths returns a function that reports whether preview.ignore covers a path. It reads each .apl.yaml from the
 // top of the clone down to --repo, in the base alone: a change must not be able to hide its own files. A command
-// without --base reads those of the work tree, as it does for all other settings.
+// that checks no change reads those of the work tree, as it does for all other settings.
 func (o *diffOptions) ignoredPaths(repo *source.Repo) func(path string) bool {
 	side, whose := repo.Work, "the work tree's"
-	if o.Has("base") {
+	checksChange := o.Has("base") || o.Has("staged") || o.Has("changed-since")
+	if checksChange && repo.Commit != "" {
 		side, whose = repo.Base, "the base's"
 	}
 	var rules []gitmatch.Rule

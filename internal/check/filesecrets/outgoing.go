@@ -6,6 +6,8 @@ import (
 	"context"
 	"fmt"
 	"io/fs"
+	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -103,11 +105,40 @@ func (s outgoingScan) firstIn(ctx context.Context, commit gitrepo.Outgoing) (*Le
 		text, _ := read(name) // A deleted file and a submodule have no text.
 		for _, f := range s.secretsIn(render.File{Name: name, Text: text}) {
 			if !slices.ContainsFunc(changes, func(c *baseline.Change) bool { return !c.AddsSecret(f) }) {
-				return &Leak{Commit: commit.ID, Place: phrase.Join(", ", f.Place(), f.Path), Rule: f.Secret.Rule}, nil
+				return leakOf(commit, f), nil
 			}
 		}
 	}
+	for _, entry := range generatedEntries(read, paths) {
+		isOld := slices.ContainsFunc(changes, func(c *baseline.Change) bool { return !c.AddsEntry(entry) })
+		if found := group.Where(InEntry(s.checks, entry), s.counts); !isOld && len(found) > 0 && !s.hasException(entry) {
+			return leakOf(commit, found[0]), nil
+		}
+	}
 	return nil, nil
+}
+
+func leakOf(commit gitrepo.Outgoing, f finding.Finding) *Leak {
+	return &Leak{Commit: commit.ID, Place: phrase.Join(", ", f.Place(), f.Path), Rule: f.Secret.Rule}
+}
+
+// generatedEntries returns what the generators of Secrets read, for the kustomizations in the folders of some files and above them.
+func generatedEntries(read baseline.Read, paths []string) (entries []render.SecretEntry) {
+	isSeen := map[string]bool{}
+	for _, name := range paths {
+		for dir := path.Dir(name); !isSeen[dir]; dir = path.Dir(dir) {
+			isSeen[dir] = true
+			entries = append(entries, render.SecretEntriesIn(dir, read)...)
+		}
+	}
+	return entries
+}
+
+// hasException reports whether the scan of an entry's own file has been told to accept its line, which has another rule there.
+func (s outgoingScan) hasException(entry render.SecretEntry) bool {
+	return slices.ContainsFunc(s.settings.Secrets, func(e config.Exception) bool {
+		return e.Path == entry.Key || strings.HasPrefix(e.Path, "secretGenerator[")
+	})
 }
 
 // secretsIn returns the secrets of a file that no exception accepts.
@@ -116,50 +147,47 @@ func (s outgoingScan) secretsIn(file render.File) (found []finding.Finding) {
 	switch valueFile, isValueFile := place.(layout.Values); {
 	case file.Name == layout.ConfigFile, bytes.IndexByte(file.Text, 0) >= 0 && !inventory.IsManifest(file.Name):
 		return nil
-	case isValueFile:
-		found = InText(s.checks, valueFile.ID, file.Name, file.Text)
+	case isValueFile: // Its path names its app, so the checks have applied exactly its exceptions.
+		return group.Where(slices.Concat(InText(s.checks, valueFile.ID, file.Name, file.Text), InTemplate(s.checks, file)), isError)
 	case IsEnvFile(file.Name):
 		found = s.secretsInDocuments(render.File{Name: file.Name, Text: VariablesAsYAML(file)})
 	case inventory.IsManifest(file.Name):
-		found = s.secretsInDocuments(file)
+		found = append(s.secretsInDocuments(file), InTemplate(s.checks, file)...)
 	default:
-		found = s.credentialsIn(file)
+		found = inFreeText(s.checks, file)
 	}
-	return group.Where(found, func(f finding.Finding) bool { return f.Severity == finding.Error && !s.isExcepted(f) })
+	if isBesideApps(file) {
+		found = onlyCertain(found, file)
+	}
+	return group.Where(found, s.counts)
 }
 
-// secretsInDocuments scans each document of a file. If one is no YAML, as in the template of a chart, the file counts as a text too.
+func isError(f finding.Finding) bool { return f.Severity == finding.Error }
+
+// counts reports whether a secret stops a push.
+func (s outgoingScan) counts(f finding.Finding) bool { return isError(f) && !s.isExcepted(f) }
+
 func (s outgoingScan) secretsInDocuments(file render.File) (found []finding.Finding) {
-	isText := false
 	for doc := range file.Documents() {
-		_, err := doc.Decode()
-		isText = isText || err != nil
 		found = append(found, InDocument(s.checks, file.Name, doc)...)
-	}
-	if isText {
-		found = append(found, s.credentialsIn(file)...)
 	}
 	return found
 }
 
-// credentialsIn scans a file as a text. Only a known form counts there, such as a private key,
-// because programs and documents are full of lines like password = input.
-func (s outgoingScan) credentialsIn(file render.File) (found []finding.Finding) {
-	for _, hit := range s.detector.ScanComment(string(file.Text)) {
-		if hit.Rule != secret.RuleAssignment && hit.Rule != RuleGenericKey {
-			found = append(found, finding.Finding{
-				Rule: check.RuleSecret, Severity: hit.Finding().Severity, File: file.Name, Line: hit.Line, Secret: finding.Secret{Rule: hit.Rule},
-			})
-		}
-	}
-	return config.SeveritiesOf(s.settings).Apply(found)
+// otherToolsFile matches a file in a hidden folder, such as a workflow, and an example of a file of variables.
+var otherToolsFile = regexp.MustCompile(`(^|/)\.[^/]+/|\.(example|sample|template|dist)$`)
+
+// isBesideApps reports whether a file is none that an app is likely to read, such as package.json or a translation.
+func isBesideApps(file render.File) bool {
+	isOtherJSON := path.Ext(file.Name) == ".json" && !bytes.Contains(file.Text, []byte(`"apiVersion"`))
+	return isOtherJSON || otherToolsFile.MatchString(file.Name)
 }
 
 // isExcepted reports whether an exception names the rule and the key of a secret. Only a render tells which app reads a file, so the
 // exception of any app counts. One of the two paths can have a prefix, such as the object or the field for inline values.
 func (s outgoingScan) isExcepted(f finding.Finding) bool {
-	path := cmp.Or(f.Path, ".")
+	key := cmp.Or(f.Path, ".")
 	return slices.ContainsFunc(s.settings.Secrets, func(e config.Exception) bool {
-		return e.Rule == f.Secret.Rule && (strings.HasSuffix(e.Path, path) || strings.HasSuffix(path, e.Path))
+		return e.Rule == f.Secret.Rule && (strings.HasSuffix(e.Path, key) || strings.HasSuffix(key, e.Path))
 	})
 }

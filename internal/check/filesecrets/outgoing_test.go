@@ -19,6 +19,7 @@ func TestFirstOutgoing(t *testing.T) {
 		exception = "secrets: [{app: shop/web, path: db.password, rule: secret-named-key, reason: r}]"
 		lowered   = "rules: [{rule: values-secret, severity: info, reason: r}]"
 		url       = "fetch https://deploy:Xk39fjQ2mZp8Lw4v@git.example.test/a\n"
+		generator = "secretGenerator: [{name: login, files: [keys/word.txt]}]"
 		inProd    = "prod.yaml:1:6, db.password"
 	)
 	for name, tc := range map[string]struct {
@@ -41,7 +42,17 @@ func TestFirstOutgoing(t *testing.T) {
 		"the remote has lowered it":    {published: files{".apl.yaml": lowered}, commits: []files{{"prod.yaml": password}}},
 		"in a file of variables":       {commits: []files{{"prod.env": "DB_PASSWORD=Xk39fjQ2mZp8Lw4v\n"}}, want: "prod.env:1:1, DB_PASSWORD"},
 		"in a script":                  {commits: []files{{"get.sh": url}}, want: "get.sh:1"},
-		"in a template":                {commits: []files{{"job.yaml": "{{- if .Values.on }}\nrun: " + url + "{{- end }}\n"}}, want: "job.yaml:2"},
+		"in a template":                {commits: []files{{"job.yaml": "{{- if .Values.on }}\nrun: " + url + "{{- end }}\n"}}, want: "job.yaml:2:1, run"},
+		"in a variable of a template":  {commits: []files{{"job.yaml": "{{- if .Values.on }}\nenv: [{name: DB_PASSWORD, value: Xk39fjQ2mZp8Lw4v}]\n{{- end }}\n"}}, want: "job.yaml:2:27, env[0].value"},
+		"in a file with a typo":        {commits: []files{{"prod.yaml": "a: [\nDB_PASSWORD: Xk39fjQ2mZp8Lw4v\n"}}, want: "prod.yaml:2"},
+		"in the file of a generator":   {published: files{"db/kustomization.yaml": generator}, commits: []files{{"db/keys/word.txt": "warm-kettle"}}, want: "db/keys/word.txt:1, stringData[\"word.txt\"]"},
+		"beside an old generator":      {published: files{"db/kustomization.yaml": generator, "db/keys/word.txt": "warm-kettle"}, commits: []files{{"db/a.yaml": "a: 1\n"}}},
+		"the exception of another app": {commits: []files{{"env/values/shop/db/values.custom.yaml": password, ".apl.yaml": exception}}, want: "env/values/shop/db/values.custom.yaml:1:6, db.password"},
+		"a plain entry of a template":  {commits: []files{{"login.yaml": "kind: Secret\nstringData:\n  type: s3\n  {{- with .Values.key }}\n  password: {{ . }}\n  {{- end }}\n"}}},
+		"a translation":                {commits: []files{{"de.json": `{"password": "Passwort"}`}}},
+		"an example":                   {commits: []files{{".env.example": "DB_PASSWORD=warm-kettle\n"}}},
+		"a workflow":                   {commits: []files{{".github/workflows/a.yaml": "env: {DB_PASSWORD: warm-kettle}\n"}}},
+		"a token in a workflow":        {commits: []files{{".github/workflows/a.yaml": password}}, want: ".github/workflows/a.yaml:1:6, db.password"},
 		"a program that reads a login": {commits: []files{{"main.py": "password = read_password()\n"}}},
 	} {
 		t.Run(name, func(t *testing.T) {

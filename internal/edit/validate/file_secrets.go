@@ -2,22 +2,18 @@ package validate
 
 import (
 	"encoding/base64"
-	"fmt"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/filesecrets"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
-	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
@@ -120,6 +116,9 @@ func (v *validator) scanText(checks *check.Custom, file *textFile, scanned map[d
 			found = append(found, filesecrets.InDocument(checks, file.Name, doc)...)
 		}
 	}
+	if v.OnlyChanged && v.change.Has(file.Name) {
+		found = append(found, filesecrets.InTemplate(checks, text)...)
+	}
 	return found
 }
 
@@ -129,17 +128,9 @@ func (v *validator) secretsOfEntry(entry render.SecretEntry) []finding.Finding {
 	if v.OnlyChanged && !isAdded {
 		return nil
 	}
-	const longest = 4096 // No placeholder is longer.
-	value := entry.Value[:min(len(entry.Value), longest)]
-	key := entry.Key
-	if !entry.IsWholeFile && len(mask.Tokens(key)) > 0 { // It can be a line of another value.
-		key = urlmask.Mask
-	}
-	secret := fmt.Appendf(nil, "kind: Secret\nstringData: {%s: %s}\n", strconv.Quote(key), strconv.QuoteToASCII(value))
-	found := filesecrets.InText(v.rules.Checks, app.ID{Namespace: filesecrets.AsLabel(""), Release: filesecrets.AsLabel(entry.Secret)}, entry.File, secret)
+	found := filesecrets.InEntry(v.rules.Checks, entry)
 	for i, f := range found {
-		found[i].Line, found[i].Column = entry.Line, 0
-		found[i].Severity = v.severityOfSecret(f, isAdded, isLikelyInSecret(entry.Key, value))
+		found[i].Severity = v.severityOfSecret(f, isAdded, isLikelyInSecret(entry.Key, entry.Value))
 	}
 	return found
 }

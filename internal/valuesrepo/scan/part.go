@@ -83,7 +83,7 @@ func (r *report) part(p Part) {
 	})
 	for _, c := range p.Comments {
 		r.add(r.detector.ScanComment(c.Text), func(h secret.Hit, f *finding.Finding) {
-			f.Line, f.Column, f.Message = c.Line+h.Line-1, 1, "in a comment: "+f.Message
+			f.Line, f.Column, f.Message = c.Line+h.Line-1, 1, InComment+f.Message
 			f.Secret.InComment = true
 		})
 	}

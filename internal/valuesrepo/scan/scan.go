@@ -24,6 +24,9 @@ import (
 // RuleUnused is the rule for an exception that matches no finding.
 const RuleUnused = "exception-unused"
 
+// InComment starts the message of a finding about a comment.
+const InComment = "in a comment: "
+
 // Scanner scans the files of one run and records which exceptions were used. It is safe for concurrent use.
 type Scanner struct {
 	config     *config.Config
@@ -70,7 +73,7 @@ func (s *Scanner) Values(id app.ID, file string, doc *values.Document, above int
 	comments(func(line int, comment string) {
 		r.add(s.detector.ScanComment(comment), func(h secret.Hit, f *finding.Finding) {
 			f.Line, f.Column = line+h.Line-1+above, 1
-			f.Message = "in a comment: " + f.Message
+			f.Message = InComment + f.Message
 			f.Secret.InComment = true
 		})
 	})

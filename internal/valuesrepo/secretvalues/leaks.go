@@ -96,14 +96,16 @@ func (l Leaks) WithoutChart() Leaks {
 // percentEscape matches an encoded character of a URL. Without it, https%3A%2F%2Fconsole has no part that looks generated.
 var percentEscape = regexp.MustCompile(`%[0-9A-F]{2}`)
 
+// severalNumbers matches a word with two or more numbers. The name of a setting has at most one.
+var severalNumbers = regexp.MustCompile(`\d\D+\d`)
+
 // mayBeSecret reports whether a generated-looking value can be a secret, judged by its form alone. That is false for a duration such
 // as 8760h0m0s, a checksum, an image with a digest, and the name of a setting such as s3ForcePathStyle.
 func mayBeSecret(v marker.Value) bool {
 	text := v.Text()
 	tokens := tokensOf(percentEscape.ReplaceAllString(text, " "))
 	if v.IsKey {
-		const longestName = 19
-		return slices.ContainsFunc(tokens, func(token string) bool { return len(token) > longestName && strings.ContainsAny(token, "0123456789") })
+		return slices.ContainsFunc(tokens, severalNumbers.MatchString)
 	}
 	_, err := time.ParseDuration(text)
 	isDuration := err == nil

@@ -15,7 +15,7 @@ func TestWithoutChart(t *testing.T) {
 		"a token in a URL":        {"ping", "https://beat.example.test/" + generated, true},
 		"a token in a script":     {"run", "curl -H 'X-Id: " + generated + "'\n", true},
 		"a token in a query":      {"next", "/out?to=%2Fin%3Fid%3D" + generated, true},
-		"a token as a key":        {generated + generated, "admin", true},
+		"a token as a key":        {generated, "admin", true},
 		"an encoded URL":          {"next", "/out?to=https%3A%2F%2Fconsole.example.test%2Foauth2", false},
 		"a duration":              {"renewBefore", "8760h0m0s", false},
 		"a checksum":              {"checksum/config", generated, false},

@@ -125,7 +125,7 @@ rules:
     can grow later, but a database needs its size for the recovery. The warning also says if the chart is not available.
     Edits and `validate` warn of the size of a database while the cluster still runs.
   fix: >-
-    Put the value into the platform's settings too, before the installation. Otherwise `kubectl apl status` names the object to
+    Put the value into the platform's settings too, before the installation. The warning ends once `reconcile` has committed that value. Otherwise `kubectl apl status` names the object to
     create again. Deleting a claim or a database can lose its data.
   example: |-
     # env/databases/harbor.yaml
