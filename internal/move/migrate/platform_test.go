@@ -113,6 +113,8 @@ func TestPlatformPlan(t *testing.T) {
 }
 
 // TestPlatformMove carries moves out and asks Helm what became of the effective values.
+//
+//test:race
 func TestPlatformMove(t *testing.T) {
 	cases := map[string]struct {
 		reason  string
