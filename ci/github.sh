@@ -104,7 +104,7 @@ merged_into() {
 
 # find_base sets $base to the commit that the work tree is compared with, or else $problem. A push can have no base.
 find_base() {
-	if [ "$GITHUB_EVENT_NAME" = push ]; then
+	if [ "${GITHUB_EVENT_NAME:-}" = push ]; then
 		case $GITHUB_REF in refs/heads/*) pushed=${GITHUB_REF#refs/heads/} ;; *) pushed='' ;; esac
 		problem='the commit before the push is not in this clone, and cannot be fetched; give actions/checkout fetch-depth: 0'
 		problem="$problem, and for a force push also persist-credentials: true"
