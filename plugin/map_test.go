@@ -162,7 +162,7 @@ func TestValidateAndDiffSeeTheSameApps(t *testing.T) {
 			_, out, _ := runMain(t, "diff", "--base", "HEAD", "--repo", r.dir, "-o", "json")
 			fixture.Check(t, json.Unmarshal([]byte(out), &diff))
 			var compared []string
-			for _, a := range group.Where(diff.Apps, func(a result.App) bool { return !a.Untouched }) {
+			for _, a := range group.Where(diff.Apps, func(a result.App) bool { return a.MayBeAffected() }) {
 				compared = append(compared, a.Name)
 			}
 			fixture.Same(t, "the apps of diff", strings.Join(compared, " "), tc.want)

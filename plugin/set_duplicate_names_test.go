@@ -80,7 +80,7 @@ func TestDiffOfASetWithADuplicateName(t *testing.T) {
 			fixture.Check(t, json.Unmarshal([]byte(out), &diff))
 			var results []string
 			for _, a := range diff.Apps {
-				if !a.Untouched && a.Name != "root" {
+				if a.MayBeAffected() && a.Name != "root" {
 					results = append(results, a.Name+"="+string(a.Result))
 				}
 			}

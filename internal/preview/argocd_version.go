@@ -174,7 +174,7 @@ func assumeVersion(report, older *result.Report) {
 	for i, a := range report.Apps {
 		if key := entryKey(a); effects[key] != olderEffects[key] {
 			report.Apps[i].Assume(assumption)
-			report.Apps[i].Untouched = false
+			report.Apps[i].Reach = result.Reached
 		}
 	}
 	for _, a := range older.Apps {
@@ -200,7 +200,7 @@ func effectsByEntry(report *result.Report) map[string]string {
 	effects := map[string]string{}
 	for _, a := range report.Apps {
 		effect := ""
-		if a.Result != result.Same && !a.Untouched {
+		if a.Result != result.Same && a.MayBeAffected() {
 			effect = phrase.JSON([]any{a.Result, a.Kept, a.Risks, a.Objects})
 		}
 		effects[entryKey(a)] += effect

@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/schema"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
@@ -30,14 +31,14 @@ const (
 
 // describer holds what the entries of all apps are made from.
 type describer struct {
-	apps     *graph.Graph
-	platform *platform
-	causes   causes
-	answers  rendered.Answers
-	detector *secret.Detector
-	schemas  *schema.Cache
-	// known returns what the known apps account for.
-	known func() graph.Ledger
+	apps      *graph.Graph
+	found     *assume.Map
+	platform  *platform
+	causes    causes
+	answers   rendered.Answers
+	detector  *secret.Detector
+	schemas   *schema.Cache
+	witnesses witnesses
 	// inChangedFiles is the result of tokensOfBase.
 	inChangedFiles secretvalues.InGit
 	// unjudged holds why objects that the change may break could not be judged, by their app.
@@ -130,7 +131,7 @@ func (c *description) describe(ctx context.Context, assumptions []result.Assumpt
 	c.describeRelations(synced)
 	c.noteArrival()
 	c.stateDoubt()
-	c.IsBesideKnownApps = c.isBesideKnownApps()
+	c.findUnproven()
 	c.Files = c.changedFiles()
 }
 
@@ -191,10 +192,12 @@ func (c *description) setResult() {
 func (c *description) explain(ctx context.Context) {
 	before, after := c.Before.Failed, c.After.Failed
 	failsAlike := before != nil && after != nil && before.Error() == after.Error()
+	if failsAlike {
+		c.Reach = c.found.Reach(c.Pair)
+	}
 	switch {
-	case failsAlike && c.onlyDocumentationChanges():
+	case c.Reach != result.Reached:
 		c.leaveOut(after, result.NotCompared)
-		c.Untouched = true
 	case after != nil && !graph.IsSkipped(after):
 		c.Result = result.Failed
 		if graph.CauseOf(after) == result.CauseLimit {
@@ -210,36 +213,10 @@ func (c *description) explain(ctx context.Context) {
 		c.leaveOut(before, result.NotCompared)
 	case before != nil:
 		c.leaveOut(fmt.Errorf("it fails in the base: %w", before), result.Changed)
-		c.IsRepaired = c.Pair.After != nil
 	}
 	if c.Result == result.Removed && before != nil {
 		c.Risks = rendered.UnknownLoss(ctx, c.Comparison)
 	}
-}
-
-// onlyDocumentationChanges reports whether the inputs of the app differ in nothing but files such as a chart's README.
-func (c *description) onlyDocumentationChanges() bool {
-	before, after := c.Pair.Before, c.Pair.After
-	sameOptions := func(x, y *graph.Input) bool { return x.Options == y.Options }
-	if !c.Pair.SameSpec() || c.Pair.Recreated {
-		return false
-	}
-	if !slices.EqualFunc(before.Inputs, after.Inputs, sameOptions) {
-		return false
-	}
-	if after.MayBeReached() { // The change may affect the app through files that were not read.
-		return false
-	}
-	// No file that either side has read may have changed.
-	for _, reader := range slices.Concat(before.Readers(), after.Readers()) {
-		for _, name := range reader.Paths {
-			isWrittenByOperator := c.platform.Work.Files[name] != nil || c.platform.Base.Files[name] != nil
-			if isWrittenByOperator || c.apps.Changes.Touch(name) {
-				return false
-			}
-		}
-	}
-	return true
 }
 
 // leaveOut records err as the reason why the app's objects are unknown. If no other difference has been found, so that the

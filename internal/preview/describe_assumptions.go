@@ -1,15 +1,12 @@
 package preview
 
 import (
-	"maps"
 	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
@@ -34,30 +31,9 @@ func (c *description) stateAssumptions() {
 		c.Assume(result.Assumption{Kind: result.AssumedApplication, Detail: detail})
 	}
 	c.assumeBuildOptions()
-	if c.Assumptions != nil && c.Result == result.Same && c.onlyDocumentationChanges() {
-		c.Untouched = true
+	if c.Assumptions != nil && c.Result == result.Same {
+		c.Reach = c.found.Reach(c.Pair)
 	}
-}
-
-// isBesideKnownApps reports whether the app is an assumed folder or value file that renders, and whose changed files are all read
-// by known apps too. An example is values-local.yaml after a change of its chart's templates, but not after a change of that file.
-func (c *description) isBesideKnownApps() bool {
-	root := c.Pair.Root()
-	isFolderOrFile := root.IsOnDemand() && root.StandsFor == nil
-	isCompared := c.Result != result.Failed && c.Reason == ""
-	hasOtherAssumption := slices.ContainsFunc(c.Assumptions, func(a result.Assumption) bool { return a.Kind != result.AssumedApplication })
-	if !isFolderOrFile || !isCompared || hasOtherAssumption {
-		return false
-	}
-	read := changeset.Paths{}
-	for p := c.Pair; p != nil; p = p.Owner {
-		maps.Copy(read, p.ReadPaths())
-	}
-	isReadAlone := func(name string) bool {
-		isItsValueFile := name == root.Node().Name // A known app that reads the chart's folder passes over that file.
-		return isItsValueFile || !c.known().Read.Covers(name)
-	}
-	return !slices.ContainsFunc(group.Where(c.apps.Changes.Paths, read.Covers), isReadAlone)
 }
 
 // stateDoubt gives a condition to the risks and the failure of an app that is only assumed to exist.

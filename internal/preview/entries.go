@@ -8,11 +8,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
-	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -63,10 +62,11 @@ func entryOf(p *graph.Pair) result.App {
 
 // unrendered returns the entry for an app with the same input on both sides, and reports whether it needs one. It does
 // if the app is known to fail or to be unsupported, or if the change can affect it in a way that we cannot follow.
-func unrendered(p *graph.Pair, changed *changeset.Changes, detector *secret.Detector) (result.App, bool) {
-	if url := p.After.ChangedElsewhere(); url != "" {
-		entry := entryOf(p)
-		entry.Result = result.NotCompared
+func unrendered(found *assume.Map, p *graph.Pair, shown witnesses, detector *secret.Detector) (result.App, bool) {
+	n := p.After
+	entry := entryOf(p)
+	entry.Result = result.NotCompared
+	if url := n.ChangedElsewhere(); url != "" {
 		entry.Cause = result.CauseUnavailable
 		entry.IsUnavailable = true
 		url = argocd.RedactURL(url)
@@ -74,13 +74,35 @@ func unrendered(p *graph.Pair, changed *changeset.Changes, detector *secret.Dete
 		entry.SetReason(finding.WithNext(cause, finding.Advicef("pass --repo-map %s=. if it is this repo", url)))
 		return entry, true
 	}
-	n := p.After
+	err := whyUnknown(n)
+	if err == nil && !n.MayHideApps() {
+		return result.App{}, false
+	}
+	entry.Reach = found.Reach(p)
+	if err == nil { // With its real values, the chart may own more apps.
+		entry.Result = result.Same
+		entry.Assume(n.Assumptions...)
+		return entry, entry.MayBeAffected()
+	}
+	entry.SetReason(err)
+	entry.MaskReason(mask.Find(detector, n.Tree).Hide)
+	entry.Cause = graph.CauseOf(err)
+	if p.IsSet() && entry.Cause == result.CauseUnavailable && entry.Reach == result.Reached {
+		entry.Rendering = result.FailsAlike
+		entry.Unproven = shown.rendered().Missing(p)
+	}
+	return entry, true
+}
+
+// whyUnknown returns why the files of a node show that some of its objects or Applications are unknown, or nil.
+func whyUnknown(n *graph.Node) error {
 	err := n.Broken
-	var hidden error // why the Applications of a source that is likely to have some are unknown
-	for _, in := range n.Inputs {
-		if mayHideApps(in) {
-			hidden = in.Hidden
+	for _, in := range slices.Backward(n.Inputs) {
+		if in.HidesApps() {
+			return fmt.Errorf("the Applications that it renders are unknown: %w", in.Hidden)
 		}
+	}
+	for _, in := range n.Inputs {
 		if !errors.Is(in.Err, source.ErrUnavailable) { // A chart that is not here is still the same on both sides.
 			err = graph.Worse(err, in.Err)
 		}
@@ -88,36 +110,5 @@ func unrendered(p *graph.Pair, changed *changeset.Changes, detector *secret.Dete
 	if !graph.IsSkipped(n.Hidden) {
 		err = graph.Worse(err, n.Hidden)
 	}
-	if hidden != nil {
-		err = fmt.Errorf("the Applications that it renders are unknown: %w", hidden)
-	}
-	if err == nil && n.Guessed && changed.AnyDeployable() { // With its real values, it may own more apps.
-		entry := entryOf(p)
-		entry.Result = result.Same
-		entry.Assume(n.Assumptions...)
-		entry.MayHideApps = true
-		entry.IsBystander = true
-		return entry, true
-	}
-	if err == nil {
-		return result.App{}, false
-	}
-	entry := entryOf(p)
-	entry.Result = result.NotCompared
-	entry.SetReason(err)
-	entry.MaskReason(mask.Find(detector, n.Tree).Hide)
-	entry.Cause = graph.CauseOf(err)
-	entry.IsBystander = !n.HasChangeInScope()
-	entry.Untouched = !n.MayBeReached() && (hidden == nil || !changed.AnyDeployable())
-	return entry, true
-}
-
-// mayHideApps reports whether a source that is not available is likely to have unknown Applications. Those in the files of
-// a kustomization are known as they are written, unless a patch can make them read other files.
-func mayHideApps(in *graph.Input) bool {
-	if in.Declares != render.Likely || !errors.Is(in.Hidden, source.ErrUnavailable) {
-		return false
-	}
-	hasThemInFiles := slices.ContainsFunc(in.Parts, func(part render.File) bool { return graph.Declares(part.Text) })
-	return in.ReadsAnything || !hasThemInFiles
+	return err
 }

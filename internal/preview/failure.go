@@ -34,22 +34,28 @@ func (c *description) failureIn(side *source.Side, err error) finding.Finding {
 	return f
 }
 
-// compareFailures sets FailsInBase and NeverRenders. A base that was skipped may well render, so a failure after it is new.
+// compareFailures sets Rendering and Guess. A base that was skipped may well render, so a failure after it is new.
 func (c *description) compareFailures() {
 	before, after := c.Before.Failed, c.After.Failed
 	if before == nil || graph.IsSkipped(before) {
 		return
 	}
 	if after == nil {
-		c.FailsInBase = true
+		if c.Pair.After != nil {
+			c.Rendering = result.Repaired
+		}
 		return
 	}
 	repo := c.apps.Repo
 	inBase, inWorkTree := c.failureIn(repo.Base, before), c.failureIn(repo.Work, after)
 	change := baseline.New(repo.Base.Tree.ReadFile, repo.Work.Tree.ReadFile, c.apps.Changes.Paths, c.detector)
 	added, _ := change.Split([]finding.Finding{inWorkTree}, func([]string) []finding.Finding { return []finding.Finding{inBase} })
-	c.FailsInBase = len(added) == 0
-	c.NeverRenders = c.IsBrokenGuess || change.IsSame(inBase, inWorkTree)
+	switch {
+	case c.IsBrokenGuess, change.IsSame(inBase, inWorkTree):
+		c.Rendering = result.FailsAlike
+	case len(added) == 0:
+		c.Rendering = result.FailsLess
+	}
 	if root := c.Pair.Root(); root.Node().Guessed && root.StandsFor == nil {
 		c.Guess = root.Name()
 	}
@@ -65,7 +71,7 @@ func (c *description) failure(ctx context.Context, err error) finding.Finding {
 		f.Line = line
 	}
 	if before := c.Before.Failed; before != nil && !graph.IsSkipped(before) {
-		if c.FailsInBase {
+		if c.Rendering != result.RenderedBefore {
 			return f.WithRemark("it fails in the base too")
 		}
 		return f

@@ -32,7 +32,8 @@ func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[s
 		case failedGuesses[name] != nil:
 			entry := unowned(name, fmt.Sprintf("%s (%v)", advice, failedGuesses[name]))
 			if broken, isBroken := errors.AsType[assume.BrokenGuessError](failedGuesses[name]); isBroken {
-				entry.NeverRenders = true
+				entry.Rendering = result.FailsAlike
+				entry.Unproven = []string{name}
 				entry.Guess = broken.Guess
 			}
 			entries = append(entries, entry)
@@ -50,8 +51,7 @@ func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[s
 	for _, dir := range changeset.TopCharts(apps.Work.Tree) {
 		if chart := path.Join(dir, render.ChartFile); !l.Read.Covers(chart) && !apps.Ignores(chart) && render.DeclaresApps(apps.Work.Tree, dir) {
 			entry := unowned(dir, "the chart renders Applications, but not with its default values, and its own Application is not in git; pass that with -f")
-			entry.Untouched = !apps.Changes.AnyDeployable()
-			entry.MayHideApps = !apps.Changes.Touch(dir)
+			entry.Reach = assume.ReachOfUnknownChart(apps.Changes, dir)
 			entries = append(entries, entry)
 		}
 	}
@@ -69,10 +69,13 @@ func unrenderedGuesses(failed map[string]error) (entries []result.App) {
 	return entries
 }
 
-// excuseRootCharts marks the unchanged root charts as untouched, if the report says of each changed file already that its
+// excuseRootCharts marks the unchanged root charts as not reached, if the report says of each changed file already that its
 // real Application is unknown. That such a chart may have the Application is no further warning.
 func excuseRootCharts(apps *graph.Graph, report *result.Report, pairs []*graph.Pair) {
-	others := result.Report{Apps: group.Where(report.Apps, func(a result.App) bool { return !a.MayHideApps })}
+	isRootChart := func(a result.App) bool {
+		return a.Reach == result.MayBeReached && a.Application == "" && (a.Reason == "" || a.IsFile())
+	}
+	others := result.Report{Apps: slices.DeleteFunc(slices.Clone(report.Apps), isRootChart)}
 	if len(others.Apps) == len(report.Apps) || !others.Incomplete() {
 		return
 	}
@@ -81,7 +84,9 @@ func excuseRootCharts(apps *graph.Graph, report *result.Report, pairs []*graph.P
 		return
 	}
 	for i, a := range report.Apps {
-		report.Apps[i].Untouched = a.Untouched || a.MayHideApps
+		if isRootChart(a) {
+			report.Apps[i].Reach = result.NotReached
+		}
 	}
 }
 

@@ -33,7 +33,10 @@ type NamedApp struct {
 func (a NamedApp) Title() string { return phrase.Join("@", a.Name(), fmt.Sprintf("%.10s", a.Commit)) }
 
 // Has reports whether a name or a pattern fits an app or a set.
-func (a *Apps) Has(name string) bool { return len(a.named(name)) > 0 }
+func (a *Apps) Has(name string) bool {
+	a.useLongNames()
+	return len(a.named(name)) > 0
+}
 
 // named returns the apps and sets that a name or a pattern fits. It adds those that are not known to a.Pairs.
 func (a *Apps) named(name string) []*graph.Pair {
@@ -99,7 +102,6 @@ func (a *Apps) useLongNames() {
 
 // OneAtRevision is like One, but also takes APP@REV. A name that has an @ itself is tried whole first.
 func (a *Apps) OneAtRevision(ctx context.Context, text string) (NamedApp, error) {
-	a.useLongNames()
 	if a.Has(text) || !strings.Contains(text, "@") {
 		return a.One(text)
 	}

@@ -7,12 +7,17 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // branchNotes returns the sentences about apps that the change does not reach as a reader would expect.
-func branchNotes(apps *graph.Graph, pairs []*graph.Pair) (notes []string) {
+func branchNotes(apps *graph.Graph, pairs []*graph.Pair, descriptions []*description) (notes []string) {
 	const few = 3
+	getsChange := map[*graph.Pair]bool{}
+	for _, c := range descriptions {
+		getsChange[c.Pair] = c.Reach == result.Reached && c.Result != result.Same && !c.Pair.SameInput()
+	}
 	elsewhere, assumed := map[string][]string{}, map[string][]string{}
 	var frozen []string
 	for _, p := range pairs {
@@ -31,7 +36,7 @@ func branchNotes(apps *graph.Graph, pairs []*graph.Pair) (notes []string) {
 				elsewhere[branch] = slices.Compact(append(elsewhere[branch], name))
 			}
 			for _, branch := range reader.Branches {
-				if !apps.Repo.IsTarget(branch) && !p.SameInput() {
+				if !apps.Repo.IsTarget(branch) && getsChange[p] {
 					assumed[branch] = slices.Compact(append(assumed[branch], name))
 				}
 			}

@@ -51,6 +51,7 @@ func (p *platform) actions() graph.OperatorActions {
 	for _, file := range p.NotCompared {
 		actions.Inputs[file.Path] = true
 	}
+	actions.Outputs = slices.Concat(slices.Sorted(maps.Keys(p.Base.Files)), slices.Sorted(maps.Keys(p.Work.Files)))
 	return actions
 }
 

@@ -3,7 +3,6 @@ package preview
 import (
 	"context"
 	"fmt"
-	"path"
 	"slices"
 	"strings"
 
@@ -89,11 +88,8 @@ func readersOf(pairs []*graph.Pair, descriptions []*description) (readers []read
 // mayChange reports whether the app changes, or was not compared.
 func (r reader) mayChange() bool { return r.described == nil || r.described.Result != result.Same }
 
-// reads reports whether the app takes values from a file. A chart's folder is read whole, but of the value files in it, the app
-// takes only values.yaml and those that it names.
-func (r reader) reads(file string) bool {
-	return r.paths[file] || (path.Base(file) == render.DefaultsFile && r.paths.Covers(file))
-}
+// reads reports whether rendering the app uses a file.
+func (r reader) reads(file string) bool { return len(r.pair.UsedAmong([]string{file})) > 0 }
 
 // shares reports whether the app gets the edited place of another app too. The Applications that one template makes share the
 // values in it, and their owner only passes those on.

@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
@@ -89,6 +88,8 @@ type Request struct {
 	checksChange bool
 	// mayCheckAssumed is true if Validate takes the assumed apps where it finds no other.
 	mayCheckAssumed bool
+	// checksParents is true if Validate also takes the Applications that an assumed chart renders.
+	checksParents bool
 	// followsProjects is true if isNew needs the names of the changed projects.
 	followsProjects bool
 	// described is called with the request as it has run, the map, all pairs, their descriptions and their CRDs. It is nil in a preview of a change.
@@ -197,11 +198,11 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 
 	// 10. Try the overrides on new charts, and the new keys.
 	d := &describer{
-		apps: apps, platform: operated, causes: newCauses(apps, pairs), answers: answers,
+		apps: apps, found: found, platform: operated, causes: newCauses(apps), answers: answers,
 		detector: request.Detector, schemas: request.Schemas, checksKeys: !request.KeysChecked, history: request.History,
 		secretChecks: request.SecretChecks, inChangedFiles: tokensOfBase(apps),
 		isHelmAssumed: request.IsHelmAssumed, isRollback: request.IsRollback, isValidation: request.isNew != nil,
-		unjudged: relations.Unjudged(problems), known: sync.OnceValue(func() graph.Ledger { return apps.NewLedger(found.Known) }),
+		unjudged: relations.Unjudged(problems), witnesses: newWitnesses(found, comparisons),
 	}
 	descriptions := make([]*description, len(comparisons))
 	err = concurrent.EachReporting(ctx, request.Progress, "checking apps", comparisons, func(i int, c *rendered.Comparison) {
@@ -225,12 +226,12 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	if request.described != nil {
 		request.described(request, found, pairs, descriptions, judge.Definitions)
 	}
-	report := request.startReport(found, others)
+	report := request.startReport(found, others, d.witnesses)
 	report.Apps = append(report.Apps, entries(descriptions)...)
 	if len(request.Apps) == 0 {
 		report.Apps = append(report.Apps, unread...)
 	}
-	report.Notes = slices.Concat(request.versionNotes(), branchNotes(apps, pairs))
+	report.Notes = slices.Concat(request.versionNotes(), branchNotes(apps, pairs, descriptions))
 	operated.addTo(report, pairs)
 	excuseRootCharts(apps, report, pairs)
 	reportClusters(apps, report, pairs, comparisons)

@@ -32,11 +32,11 @@ func (c *description) describeDeclaration() {
 func (c *description) describeRelations(synced syncrisk.Assessment) {
 	if err := c.unjudged[c.Pair]; err != nil && c.Result != result.Failed {
 		c.leaveOut(err, result.NotCompared)
-		c.Untouched = false
+		c.Reach = result.Reached
 	}
 	for _, r := range synced.Risks {
 		c.Risks = append(c.Risks, secrets.MaskRisk(r, c.mask.For(c.After.Tree)))
-		c.Untouched = false
+		c.Reach = result.Reached
 		if c.Result == result.Same || c.Result == result.NotCompared {
 			c.Result = result.Changed
 		}

@@ -99,6 +99,7 @@ func errNoApps(repo *source.Repo) error {
 // Render renders the named apps, or all, and sorts them by name. It assumes no APIs. What cannot be rendered is part of the result,
 // not an error.
 func (a *Apps) Render(ctx context.Context, names []string, options output.Options) ([]output.App, error) {
+	a.useLongNames()
 	a.Pairs = group.Once(slices.Concat(a.Pairs, a.Map.Load(namedOthers(a.Map, a.Pairs, names))))
 	if len(a.Pairs) == 0 && len(names) == 0 {
 		return nil, errNoApps(a.repo)

@@ -98,6 +98,9 @@ func (r Request) selectPairs(ctx context.Context, found *assume.Map) (pairs []*g
 		others, failed = found.LoadAll()
 		unread = unrenderedGuesses(failed)
 	}
+	if r.checksParents {
+		others = withFurther(others, found.Parents())
+	}
 	if r.isNew != nil {
 		others = group.Where(others, (*graph.Pair).IsCurrent)
 	}
@@ -204,7 +207,7 @@ func renderAll(ctx context.Context, pairs []*graph.Pair, assumed []assume.APIs, 
 }
 
 // startReport returns a report that has only the selected apps that were not rendered.
-func (r Request) startReport(found *assume.Map, others []*graph.Pair) *result.Report {
+func (r Request) startReport(found *assume.Map, others []*graph.Pair, shown witnesses) *result.Report {
 	apps := found.Graph
 	isKnown := map[*graph.Pair]bool{}
 	for _, p := range found.Deployed() {
@@ -221,8 +224,8 @@ func (r Request) startReport(found *assume.Map, others []*graph.Pair) *result.Re
 		if p.Interest != graph.Selected || p.Orphan || p.IsShownByOthers() {
 			continue
 		}
-		if entry, isListed := unrendered(p, apps.Changes, r.Detector); isListed {
-			entry.IsUncounted = entry.Untouched && !isKnown[p]
+		if entry, isListed := unrendered(found, p, shown, r.Detector); isListed {
+			entry.IsUncounted = !entry.MayBeAffected() && !isKnown[p]
 			report.Apps = append(report.Apps, entry)
 		} else if isKnown[p] {
 			report.Unchanged++

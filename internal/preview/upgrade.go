@@ -42,6 +42,7 @@ func (c *description) checkUpgrade(ctx context.Context, before, after *rendered.
 		}
 		switch {
 		case f.Severity == finding.Error && f.Path == "": // No value is at fault, so the failure of the render says more.
+		case f.Rule == "values-render" && c.Before.Failed != nil && c.After.Failed != nil: // The entry reports the failure, and whether it is new.
 		case f.Severity == finding.Error && c.After.Failed == nil: // the Application skips the schema
 		case f.Severity == finding.Info && f.Rule != "custom-takes-effect": // the upgrade is not the cause
 		case f.Severity == finding.Info && rendered.Origin(before.Layers, at) < 0: // the same change adds the override

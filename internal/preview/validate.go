@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"errors"
 	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
@@ -91,6 +93,8 @@ func Validate(ctx context.Context, repo *source.Repo, request Request, selection
 		request.Assumed = slices.Concat(selection.Paths, selection.Names)
 		request.mayCheckAssumed = len(request.Apps)+len(selection.Names) == 0
 	}
+	isWhole := !selection.OnlyChanged && !selection.OnlyAddOns && len(request.FetchFor) == 0
+	request.checksParents = isWhole
 	isSelected := map[string]bool{}
 	request.isNew = func(p *graph.Pair, changedProjects map[string]bool) bool {
 		isSelected[p.Name()] = selection.has(p, request.Apps, changedProjects)
@@ -118,15 +122,18 @@ func Validate(ctx context.Context, repo *source.Repo, request Request, selection
 		v.Close()
 		return nil, err
 	}
-	isWhole := !selection.OnlyChanged && !selection.OnlyAddOns && len(request.FetchFor) == 0
-	if isWhole && len(v.Map.Deployed()) > 0 {
-		v.Others = len(v.Map.Others())
+	isBesideKnownApps := isWhole && len(v.Map.Deployed()) > 0
+	if isBesideKnownApps {
+		v.Others = len(group.Where(v.Map.Others(), func(p *graph.Pair) bool { return !isOfAssumedParent(p) || !isSelected[p.Name()] }))
 	}
+	v.addUnparsed(selection, isWhole)
 	for _, a := range report.Apps {
 		switch c := described[entryKey(a)+a.Application]; {
 		case selection.OnlyAddOns && (c == nil || c.Pair.IsOnDemand()):
 		case c == nil && a.IsFile():
 			v.addUnread(a, selection)
+		case isBesideKnownApps && c != nil && isOfAssumedParent(c.Pair) && a.Result == result.Failed:
+			v.add(ctx, asUnchecked(a), c, selection)
 		case isSelected[a.Name], a.Result != result.NotCompared: // An app that is not selected has an entry if a selected one breaks it.
 			v.add(ctx, a, c, selection)
 		}
@@ -143,12 +150,42 @@ func (r Request) selectAsNew(ctx context.Context, found *assume.Map, pairs []*gr
 	graph.SelectAsNew(pairs, func(p *graph.Pair) bool { return r.isNew(p, changedProjects) })
 }
 
+// isOfAssumedParent reports whether a pair is an Application that an app renders which is only assumed on demand.
+func isOfAssumedParent(p *graph.Pair) bool { return p.IsOnDemand() && p.Owner != nil && !p.IsSet() }
+
+// asUnchecked returns the entry of an app that fails to render as that of an app which was not checked. The real Application of its
+// parent may give it the value that it lacks.
+func asUnchecked(a result.App) result.App {
+	cause := "it does not render with the values that its assumed parent gives it"
+	if i := slices.IndexFunc(a.Findings, func(f finding.Finding) bool { return f.Rule == result.RuleFailed }); i >= 0 {
+		cause += ": " + a.Findings[i].Message
+	}
+	a.SetReason(finding.WithNext(errors.New(cause), "pass the Application of the parent with -f"))
+	a.Findings = nil
+	return a
+}
+
+// addUnparsed warns of each selected file that looks like an Application or an ApplicationSet, and that no app stands for because it
+// is not YAML.
+func (v *Validation) addUnparsed(selection Selection, isWhole bool) {
+	named := changeset.Paths{}
+	named.Add(selection.Paths...)
+	for _, file := range v.Map.Unparsed() {
+		isChanged := selection.OnlyChanged && v.Map.Changes.Touch(file.File)
+		if isWhole || isChanged || named.Covers(file.File) {
+			f := finding.Finding{Rule: ruleUnchecked, Severity: finding.Warning, File: file.File, Line: file.Line}
+			f.Message, f.Next = "not checked: "+graph.UnparsedCause, graph.UnparsedAdvice
+			v.Entries = append(v.Entries, Entry{Findings: []Finding{{Finding: f}}})
+		}
+	}
+}
+
 // addUnread warns of a changed file that an app may deploy, and that no app of the map reads. It does the same for an assumed app that
 // does not render without its Application.
 func (v *Validation) addUnread(a result.App, selection Selection) {
 	named := changeset.Paths{}
 	named.Add(selection.Paths...)
-	if a.Untouched || a.MayHideApps || a.Reason == "" || (len(named) > 0 && !named.Covers(a.File)) {
+	if a.Reach != result.Reached || a.Reason == "" || (len(named) > 0 && !named.Covers(a.File)) {
 		return
 	}
 	f := notChecked(a, true)
@@ -206,7 +243,7 @@ func (v *Validation) add(ctx context.Context, a result.App, c *description, sele
 		entry.Findings = c.findingsWithSubjects(ctx, a)
 	}
 	isAssumed := c != nil && c.Pair.IsOnDemand()
-	isCounted := v.Others == 0 || c == nil || assume.IsKnownApp(c.Pair)
+	isCounted := v.Others == 0 || c == nil || assume.IsKnownApp(c.Pair) || isOfAssumedParent(c.Pair)
 	if entry.IsChecked {
 		if isCounted {
 			v.Checked = append(v.Checked, finding.Unit{App: a.Name, File: a.File})

@@ -125,6 +125,9 @@ func (s *loading) loadHelm(ctx context.Context) {
 	found := s.searchHelmWords(options)
 	if s.checkout.Files != nil {
 		files := s.checkout.Chart()
+		if files.PassOver != nil {
+			files.PassOver(s.unusedFiles(files))
+		}
 		if s.loader.MayDeclare == nil || s.loader.MayDeclare(s.app) {
 			found = found.with(s.loader.summaryOf(files).Words)
 		}

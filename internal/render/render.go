@@ -46,7 +46,7 @@ type Checkout struct {
 	Revision string
 	// IsSameCommit reports whether another revision of the git repo names this commit, and whether that is known. It may be nil.
 	IsSameCommit func(revision string) (isSame, isKnown bool)
-	// Chart returns the chart in Dir, without loading it. Calling it counts as reading all the chart's files.
+	// Chart returns the chart in Dir, without loading it. Calling it counts as reading all the chart's files, until Chart.PassOver.
 	Chart func() Chart
 }
 
@@ -63,6 +63,8 @@ type Chart struct {
 	Inexact bool
 	// Load also returns a warning about a substitute or a cached result, or "".
 	Load func() (loaded *chart.Chart, warning string, err error)
+	// PassOver says that the source uses some files of the chart only if it opens them itself. It is nil unless what is read is recorded.
+	PassOver func(files map[string]bool)
 	// Dependency returns a dependency from a repository, which can only be searched. It may be nil.
 	Dependency func(chart.Source) (Chart, error)
 }
@@ -97,6 +99,7 @@ type Loader struct {
 	summaries    concurrent.Cache[string, summary]      // by the key of a chart
 	packages     concurrent.Cache[string, summary]      // by a digest
 	chartTexts   concurrent.Cache[string, []byte]       // what Mentions searches of each chart
+	chartFiles   concurrent.Cache[string, chartFiles]   // by the key of a chart
 	mentioned    concurrent.Cache[[2]string, bool]      // by the key of a chart and a word
 	newFunctions concurrent.Cache[string, bool]         // by the key of a chart, whether it mentions a function of Helm 4
 	definitions  concurrent.Cache[string, dryrun.Kinds] // by the key of a chart that has to be loaded for them

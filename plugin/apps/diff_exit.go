@@ -72,7 +72,7 @@ func failOnOutcome(previewed *result.Report, failOn result.FailOn, metConditions
 		return "" // The run would pass without --fail-on too.
 	}
 	passes := "Passes --fail-on " + strings.Join(failOn, ",")
-	isUnknown := func(a result.App) bool { return a.Result == result.Failed || (a.Reason != "" && !a.Untouched) }
+	isUnknown := func(a result.App) bool { return a.Result == result.Failed || (a.Reason != "" && a.MayBeAffected()) }
 	switch {
 	case slices.ContainsFunc(previewed.Apps, isUnknown):
 		return passes + ", but the risks of what failed or was not compared are unknown."

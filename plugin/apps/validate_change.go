@@ -58,7 +58,7 @@ func countCompared(checked *check.Result, previewed *result.Report) {
 		return
 	}
 	for _, a := range previewed.Apps {
-		if a.Reason == "" && !a.Untouched {
+		if a.Reason == "" && a.MayBeAffected() {
 			checked.Checked = append(checked.Checked, finding.Unit{App: a.Name, File: a.File})
 		}
 	}

@@ -106,7 +106,8 @@ func (e *Edits) effect(ctx context.Context, repo Repo, request EditRequest, base
 	report, err := e.compare(ctx, repo, request, base)
 	if err != nil {
 		report = e.Apps[0].notCompared(result.CauseOther, err)
-		report.Apps[0].NeverRenders = true
+		report.Apps[0].Rendering = result.FailsAlike
+		report.Apps[0].Unproven = pathsOf(e.Apps[0].files.all())
 		return report, ctx.Err()
 	}
 	requireSignature(repo, request.Write, report)
@@ -164,7 +165,6 @@ func (e *Edits) compare(ctx context.Context, repo Repo, request EditRequest, bas
 	if err != nil {
 		return nil, err
 	}
-	e.setCopiesOfParentsAside(report)
 	if request.Write.Push {
 		known.Workers = nil // The repo may be closed before the push.
 		e.Override.shown = newShownEffect(report, options, known)
@@ -174,27 +174,13 @@ func (e *Edits) compare(ctx context.Context, repo Repo, request EditRequest, bas
 	return report, nil
 }
 
-// setCopiesOfParentsAside makes a bystander of each app that is only assumed for the parent chart of an edited app, and that does not
-// render. The parents that do render stand for it.
-func (e *Edits) setCopiesOfParentsAside(report *result.Report) {
-	var copies []string
-	for _, edited := range group.Where(e.Apps, (*EditResult).isOfArgoApp) {
-		copies = append(copies, edited.before.Argo.CopiesOfParent()...)
-	}
-	for i, entry := range report.Apps {
-		if entry.Result == result.NotCompared && slices.Contains(copies, entry.Name) {
-			report.Apps[i].IsBystander = true
-		}
-	}
-}
-
 // touchedApps previews a change, and leaves out the apps that it does not concern.
 func touchedApps(ctx context.Context, sides *source.Repo, request preview.Request) (*result.Report, error) {
 	report, err := preview.Run(ctx, sides, request)
 	if err != nil {
 		return nil, err
 	}
-	report.Apps = slices.DeleteFunc(report.Apps, func(a result.App) bool { return a.Untouched })
+	report.Apps = slices.DeleteFunc(report.Apps, func(a result.App) bool { return !a.MayBeAffected() })
 	return report, nil
 }
 
@@ -208,7 +194,7 @@ func (e *Edits) OwnEffect() (own *result.Report, rest []result.App) {
 	own = new(*e.Effect)
 	own.Apps = nil
 	for _, a := range e.Effect.Apps {
-		if a.IsBystander {
+		if a.Reach == result.MayBeReached {
 			rest = append(rest, a)
 			continue
 		}

@@ -61,6 +61,7 @@ func ListSources(r Repo, names []string, namespace string) (*argoapps.List, erro
 	if len(names) == 0 && s.chosen == nil {
 		isInNamespace := func(item argoapps.Listed) bool { return namespace == "" || item.Namespace == namespace }
 		list.Assumed = group.Where(s.index.ListOthers(), isInNamespace)
+		list.Unparsed = s.index.Unparsed()
 	}
 	return list, err
 }

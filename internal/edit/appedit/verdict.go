@@ -196,8 +196,7 @@ func (e *EditResult) neededKeys(entry result.App) []finding.Finding {
 func failedRender(a App, entry result.App) (found []finding.Finding) {
 	// If the cluster's APIs are unknown, the render may fail for lack of an API that the cluster does have.
 	mayLackAPI := len(a.Cluster.APIVersions) == 0 && a.Chart != nil && len(a.Chart.APIVersions()) > 0
-	isNew := entry.Result == result.Failed && !entry.FailsInBase
-	if !isNew || mayLackAPI || isLowered(a.Config, RuleRender) {
+	if !entry.StartsToFail() || mayLackAPI || isLowered(a.Config, RuleRender) {
 		return nil
 	}
 	for _, f := range entry.Findings {

@@ -62,7 +62,7 @@ func (e *Edits) unnamedApps(repo Repo, effect *result.Report) []result.App {
 // here counts only if its template fits that file. Otherwise a set with the path "." would stop every edit of the repository.
 func (e *Edits) mayAffect(entry result.App) bool {
 	isNotCompared := entry.Reason != "" && entry.Result != result.Failed
-	if !isNotCompared || entry.IsBystander || entry.IsFile() {
+	if !isNotCompared || entry.Reach != result.Reached || entry.IsFile() {
 		return false
 	}
 	var fitting []string

@@ -22,6 +22,8 @@ type List struct {
 	// Assumed holds the apps that no known Application deploys, and those that sets have for what git does not show.
 	Assumed []Listed `json:"assumed,omitempty"`
 
+	// Unparsed holds the files that look like an Application or an ApplicationSet, and are not YAML.
+	Unparsed []string `json:"unparsed,omitempty"`
 	// namedSets holds the sets that the user has named, and of which no app is known.
 	namedSets []Listed
 }
@@ -123,6 +125,19 @@ func (x *Index) ListOthers() (items []Listed) {
 		items = append(items, item)
 	}
 	return items
+}
+
+// Unparsed returns the files of assume.Map.Unparsed.
+func (x *Index) Unparsed() (files []string) {
+	for _, n := range x.found.Map.Unparsed() {
+		files = append(files, n.File)
+	}
+	return group.Once(files)
+}
+
+// HasAssumedParent reports whether the item is an Application that an assumed app renders.
+func (item Listed) HasAssumedParent() bool {
+	return item.pair != nil && item.pair.Owner != nil && item.pair.Root().StandsFor == nil
 }
 
 func describePair(p *graph.Pair, name string) Listed {

@@ -217,31 +217,21 @@ func (p *parentChart) isStoodForBy(other *App) bool {
 	return hasSameChart || isInFolder(other.Pair.After.File, path.Join(folder, "ci"))
 }
 
-// CopiesOfParent returns the names of the Applications that are only assumed for the app's parent chart, and that do not render.
-func (a *App) CopiesOfParent() (names []string) {
-	parent := a.parent()
-	if parent == nil {
-		return nil
-	}
-	for _, reader := range a.index.ReadersOf(parent.stack.chart.DefaultsFile()) {
-		if reader.Pair != a.Pair.Owner && parent.isStoodForBy(reader) {
-			names = append(names, reader.Pair.Name())
-		}
-	}
-	return names
-}
-
 // changedBetween returns the apps that differ between two renders of a parent chart. The parent itself stands for its objects that
 // are no Applications, and for the children that are not known.
 func (a *App) changedBetween(ctx context.Context, before, after *graph.Node) (changed []*App) {
 	if len(before.Children) != len(after.Children) || !slices.Equal(plainObjects(ctx, before), plainObjects(ctx, after)) {
 		changed = append(changed, a)
 	}
+	owned := slices.Clip(a.index.owned[a.Pair])
+	for _, child := range a.index.found.Map.ChildrenOf(a.Pair) {
+		owned = append(owned, a.index.appsOf(child)...)
+	}
 	for _, child := range before.Children {
 		if later := after.Child(child.Name); later != nil && values.Equal(child.Tree, later.Tree) {
 			continue
 		}
-		known := group.Where(a.index.owned[a.Pair], func(other *App) bool { return other.Pair.After.Name == child.Name })
+		known := group.Where(owned, func(other *App) bool { return other.Pair.After.Name == child.Name })
 		if len(known) == 0 {
 			known = []*App{a}
 		}

@@ -2,8 +2,8 @@ package assume
 
 import (
 	"maps"
-	"path"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 )
@@ -27,9 +27,9 @@ func newCoverage(apps *graph.Graph, pairs []*graph.Pair) coverage {
 		switch n := p.Node(); {
 		case !n.Guessed, isProgram(n): // A program has no other values, so it accounts for all that it reads.
 			complete = append(complete, p)
-		case environmentFile.MatchString(path.Base(n.File)):
+		case changeset.IsData(n.File):
 			c.environments.Add(n.File)
-			c.roots.Add(path.Dir(n.File))
+			c.roots.Add(kubefields.NestedString(n.Tree, "spec", "source", "path"))
 		default:
 			c.roots.Add(n.File)
 			if changeset.HasKustomization(n.Side.Tree, n.File) {

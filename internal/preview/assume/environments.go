@@ -4,20 +4,26 @@ import (
 	"cmp"
 	"context"
 	"path"
+	"path/filepath"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 )
 
-// byEnvironment replaces each root chart that does not work with its default values by a guess for each of its
-// environments. It keeps the chart if none of those yields an Application. The guesses must have been loaded.
-func (r guesser) byEnvironment(ctx context.Context, guesses []*guess) (replaced []*guess) {
+// byEnvironment replaces a root chart by a guess for each of its environments, if it does not work with its default values, or if
+// another chart installs it with a value file whose name git does not show. It keeps the chart if none of those yields an Application. The guesses must have been
+// loaded, and read holds what the known apps read.
+func (r guesser) byEnvironment(ctx context.Context, guesses []*guess, read changeset.Paths) (replaced []*guess) {
+	installed := chartsWithUnknownFiles(guesses)
 	for _, g := range guesses {
 		var environments []*guess
-		if !yieldsWorkingApps(g.before) && !yieldsWorkingApps(g.after) {
-			environments = r.environmentsOf(ctx, g)
+		works := yieldsWorkingApps(g.before) || yieldsWorkingApps(g.after)
+		if !works || installed[g.dir] {
+			environments = r.environmentsOf(ctx, g, read)
 		}
 		if len(environments) == 0 {
 			replaced = append(replaced, g)
@@ -27,9 +33,28 @@ func (r guesser) byEnvironment(ctx context.Context, guesses []*guess) (replaced 
 	return replaced
 }
 
-// yieldsWorkingApps reports whether a node has children, and the files of none show that Argo CD would fail on it.
+// chartsWithUnknownFiles returns the folders of the Applications that some guesses render from a missing value, or that do not load.
+func chartsWithUnknownFiles(guesses []*guess) changeset.Paths {
+	folders := changeset.Paths{}
+	for _, g := range guesses {
+		apps := slices.Clone(g.after.Unfinished)
+		for _, child := range group.Where(g.after.Children, failsToLoad) {
+			apps = append(apps, child.Declaration)
+		}
+		for _, d := range apps {
+			for _, source := range argocd.SourcesIn(d.Tree) {
+				if kubefields.NestedStrings(source, "helm", "valueFiles") != nil {
+					folders.Add(path.Clean(kubefields.NestedString(source, "path")))
+				}
+			}
+		}
+	}
+	return folders
+}
+
+// yieldsWorkingApps reports whether a node has children, none lacks a value, and the files of none show that Argo CD would fail on it.
 func yieldsWorkingApps(n *graph.Node) bool {
-	return len(n.Children) > 0 && !slices.ContainsFunc(n.Children, failsToLoad)
+	return len(n.Children) > 0 && len(n.Unfinished) == 0 && !slices.ContainsFunc(n.Children, failsToLoad)
 }
 
 func failsToLoad(n *graph.Node) bool {
@@ -58,23 +83,51 @@ func dropFailingOwners(guesses []*guess) {
 	}
 }
 
-// environmentsOf returns a loaded guess for each value file of a chart with which it renders Applications.
-func (r guesser) environmentsOf(ctx context.Context, chart *guess) []*guess {
-	var names []string
-	for _, s := range []*graph.Side{r.Base, r.Work} {
-		entries, _ := s.Tree.ReadDir(chart.dir) // One side can lack the chart.
-		for _, entry := range entries {
-			if environmentFile.MatchString(entry.Name()) {
-				names = append(names, path.Join(chart.dir, entry.Name()))
-			}
-		}
+// environmentsOf returns a loaded guess for each value file with which a chart renders Applications. Files such as values-prod.yaml in
+// the chart's folder come first. Without those, it tries each file that no known app reads, and all of whose keys the chart reads.
+func (r guesser) environmentsOf(ctx context.Context, chart *guess, read changeset.Paths) []*guess {
+	isInFolder := func(s *graph.Side, name string) bool {
+		return path.Dir(name) == chart.dir && environmentFile.MatchString(path.Base(name)) && mayHoldValues(s.Tree, name)
 	}
-	slices.Sort(names)
-	guesses := group.Where(r.guessesFor(ctx, slices.Compact(names)), func(g *guess) bool { return g.valueFile != "" })
-	for _, g := range guesses {
-		g.what = "the chart " + chart.dir + " for each environment that it has a value file for"
-		g.files = chart.files
-		g.isEnvironment = true
+	if guesses := r.withValueFiles(ctx, chart, isInFolder); len(guesses) > 0 {
+		return guesses
+	}
+	readsKey := map[string]bool{}
+	return r.withValueFiles(ctx, chart, func(s *graph.Side, name string) bool {
+		if read[name] || !changeset.IsData(name) {
+			return false
+		}
+		if changeset.IsInChart(s.Tree, name) {
+			g := r.guessOn(s, name)
+			return g != nil && g.dir == chart.dir && g.valueFile != ""
+		}
+		if !mayHoldValues(s.Tree, name) {
+			return false
+		}
+		keys := topKeys(s.Tree, name)
+		return len(keys) > 0 && !slices.ContainsFunc(keys, func(key string) bool {
+			if _, isKnown := readsKey[key]; !isKnown {
+				readsKey[key] = namesKey(r.Work.Tree, chart.dir, key) || namesKey(r.Base.Tree, chart.dir, key)
+			}
+			return !readsKey[key]
+		})
+	})
+}
+
+// withValueFiles loads a chart with each file of either side that passes a test, and returns the guesses that render Applications.
+func (r guesser) withValueFiles(ctx context.Context, chart *guess, mayBeItsFile func(*graph.Side, string) bool) (guesses []*guess) {
+	for _, name := range slices.Sorted(slices.Values(r.paths())) {
+		_, isChanged := slices.BinarySearch(r.Changes.Paths, name)
+		isCandidateOn := func(s *graph.Side) bool { return changeset.Has(s.Tree, name) && mayBeItsFile(s, name) }
+		isCandidate := isCandidateOn(r.Work) || (isChanged && isCandidateOn(r.Base))
+		if !isCandidate || r.Ignores(name) {
+			continue
+		}
+		valueFile, _ := filepath.Rel(chart.dir, name) // Both paths start at the top of the repo.
+		guesses = append(guesses, &guess{
+			dir: chart.dir, what: "the chart " + chart.dir + " for each environment that it has a value file for",
+			valueFile: filepath.ToSlash(valueFile), isEnvironment: true, files: chart.files,
+		})
 	}
 	r.placeRoots(guesses, cmp.Or(r.ArgoNamespace, argocd.Namespace))
 	loadGuesses(ctx, guesses)

@@ -185,10 +185,18 @@ func (g *guess) existsOn(s *graph.Side) bool {
 	switch {
 	case g.isEnvironment, g.cannotRender != nil:
 		return changeset.Has(s.Tree, path.Join(".", g.dir, g.valueFile))
+	case g.isNewValueFile(s):
+		return false
 	case g.isFolder, g.set != nil && !g.isKustomization:
 		return changeset.Has(s.Tree, path.Clean(g.dir)) && changeset.Has(s.Tree, path.Clean(g.fit.path))
 	}
 	return changeset.Has(s.Tree, path.Join(g.dir, render.ChartFile)) || changeset.HasKustomization(s.Tree, g.dir)
+}
+
+// isNewValueFile reports whether a side is the base, and lacks the value file of the guess. Such a file is a new app, which has never
+// run with the chart's defaults.
+func (g *guess) isNewValueFile(s *graph.Side) bool {
+	return g.valueFile != "" && s == s.Graph.Base && !changeset.Has(s.Tree, path.Join(g.dir, g.valueFile))
 }
 
 // loadGuesses loads the guesses and all that they own, the base first.
@@ -216,7 +224,7 @@ func (g *guess) failure(ctx context.Context) error {
 	case g.isKustomization: // It takes no values, so the report can say of each side whether it builds.
 		return nil
 	}
-	isNew := len(g.before.Inputs) == 0
+	isNew := len(g.before.Inputs) == 0 && g.valueFile == ""
 	startsToFail := before == nil && after != nil && !graph.IsSkipped(after)
 	if isNew || !startsToFail {
 		return worse

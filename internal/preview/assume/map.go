@@ -82,6 +82,17 @@ func IsKnownApp(p *graph.Pair) bool {
 	return !isAssumed && (!p.IsSet() || p.After.Fails())
 }
 
+// Unparsed returns the files of the work tree that look like an Application or a set, and that are left out of Deployed because they
+// have the actions of a template where YAML allows none.
+func (m *Map) Unparsed() (files []*graph.Node) {
+	for _, p := range m.Known {
+		if p.Owner == nil && p.IsCurrent() && p.After.HasBareAction() && !m.Ignores(p.After.File) {
+			files = append(files, p.After)
+		}
+	}
+	return files
+}
+
 // Others returns the apps of the work tree that are not known, sorted by name. Most of them are not loaded.
 func (m *Map) Others() []*graph.Pair {
 	m.lock.Lock()
@@ -130,6 +141,11 @@ func (m *Map) Load(pairs []*graph.Pair) []*graph.Pair {
 	wanted := group.Where(m.guesses, func(g *guess) bool { return isWanted[g.pair] })
 	m.load(wanted)
 	return pairsOf(wanted)
+}
+
+// ChildrenOf returns the Applications that a loaded app owns in the work tree, if that app is assumed on demand.
+func (m *Map) ChildrenOf(owner *graph.Pair) []*graph.Pair {
+	return group.Where(m.Load([]*graph.Pair{owner}), func(p *graph.Pair) bool { return p.Owner == owner && p.IsCurrent() })
 }
 
 // Readers returns the apps of the work tree that take objects or values from a file. Of a chart's folder, that is only values.yaml.

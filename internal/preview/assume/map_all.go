@@ -35,3 +35,14 @@ func (m *Map) LoadAll() (pairs []*graph.Pair, failed map[string]error) {
 	}
 	return pairs, failed
 }
+
+// Parents returns the assumed charts that render Applications, with all that they own.
+func (m *Map) Parents() []*graph.Pair {
+	m.lock.Lock()
+	defer m.lock.Unlock()
+	m.findGuesses()
+	return pairsOf(group.Where(m.guesses, func(g *guess) bool {
+		isChart := g.set == nil && !g.isKustomization && !g.isFolder
+		return isChart && m.isListed(g) && len(g.pairs) > 1
+	}))
+}

@@ -3,6 +3,7 @@ package assume
 import (
 	"maps"
 	"path"
+	"regexp"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
@@ -89,7 +90,8 @@ func (m *Map) addKustomizations() {
 func (m *Map) isDeployed(g *guess) bool { return m.read[g.files[0]] }
 
 // outermost returns a guess for each kustomization that no other one includes. The base decides that if it has the folder, because
-// an Application that has applied it so far goes on doing so when it gets its first overlay.
+// an Application that has applied it so far goes on doing so when it gets its first overlay. A kustomization that the others only
+// copy into other namespaces has a guess too.
 func (m *Map) outermost() []*guess {
 	base, work := m.sidesWithKustomizations()[0].Kustomizations(), m.Work.Kustomizations()
 	var files []string
@@ -97,7 +99,10 @@ func (m *Map) outermost() []*guess {
 	maps.Copy(all, work.ByFolder)
 	for _, dir := range slices.Sorted(maps.Keys(all)) {
 		isIncludedIn := func(side graph.Kustomizations) bool {
-			return slices.ContainsFunc(side.NamedBy[dir], func(other string) bool { return other != dir && !m.Ignores(side.ByFolder[other].File) })
+			buildsOnIt := func(other string) bool {
+				return other != dir && !m.Ignores(side.ByFolder[other].File) && !isCopyOf(side.ByFolder[other], side.ByFolder[dir])
+			}
+			return slices.ContainsFunc(side.NamedBy[dir], buildsOnIt)
 		}
 		_, isInBase := base.ByFolder[dir]
 		isIncluded := isIncludedIn(base) || (!isInBase && isIncludedIn(work))
@@ -107,6 +112,20 @@ func (m *Map) outermost() []*guess {
 	}
 	return m.guessesFor(m.ctx, files)
 }
+
+// isCopyOf reports whether an overlay deploys the objects of another app once more, in another namespace. An example is sites/guide-de,
+// which includes sites/guide beside it.
+func isCopyOf(overlay, original graph.Kustomization) bool {
+	hasOwnNamespaces := overlay.Namespace != "" && original.Namespace != "" && overlay.Namespace != original.Namespace
+	dir := path.Dir(original.File)
+	isSibling := path.Dir(path.Dir(overlay.File)) == path.Dir(dir)
+	return hasOwnNamespaces && isSibling && !isNamedAsBase(dir)
+}
+
+// baseFolder matches a path with a word that says that its kustomization is only a part of others.
+var baseFolder = regexp.MustCompile(`(^|[-_./])(bases?|common|shared|components?|templates?|lib|default)([-_./]|$)`)
+
+func isNamedAsBase(dir string) bool { return baseFolder.MatchString(dir) }
 
 // isBuilt reports whether Kustomize renders the chart of a folder, and so chooses its values.
 func (m *Map) isBuilt(chart string) bool {

@@ -3,14 +3,12 @@ package assume
 import (
 	"cmp"
 	"fmt"
-	"path"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
-	"github.com/kubectl-apl/kubectl-apl/internal/render"
 )
 
 // defaultNamespace is the destination of a guess, as it is that of helm template and kubectl apply.
@@ -29,13 +27,13 @@ func (m *Map) Affected() (pairs []*graph.Pair, failed map[string]error) {
 		if !m.MattersToOthers(name, covered.Ledger) || covered.omits(name) {
 			continue
 		}
-		lacksApp := covered.lacks(name)
+		lacksApp := covered.lacks(name) || m.isValueFileOfUnknownApp(name, covered)
 		isShown := covered.built.Covers(name)
 		hasWorkingReader := false
 		for _, g := range m.concernedBy(name, covered) {
 			deploysAllItReads := g.isKustomization || g.set != nil
 			isOwner := lacksApp && (deploysAllItReads || readBy(graph.WithOwned(g.after.Children...)...).Covers(name))
-			isShown = isShown || (isOwner && g.showsChange(m.ctx))
+			isShown = isShown || (isOwner && g.showsChange(m.ctx) && !m.mayOverride(g, name))
 			isOfUse := g.failed == nil && (isOwner || g.mayDiffer(m.ctx))
 			hasWorkingReader = hasWorkingReader || (isOfUse && g.showsChange(m.ctx))
 			if isOfUse || g.set != nil { // A set is known to exist, and its real values can give another result.
@@ -57,6 +55,18 @@ func (m *Map) Affected() (pairs []*graph.Pair, failed map[string]error) {
 	return pairsOf(group.Once(slices.Concat(shown, own))), failed
 }
 
+// isValueFileOfUnknownApp reports whether a changed file is a value file of the chart in whose folder it lies, and only assumed apps
+// list it. The known apps of that chart then do not show its change.
+func (m *Map) isValueFileOfUnknownApp(name string, covered coverage) bool {
+	g := m.guessFor(name)
+	if g == nil || g.valueFile == "" || covered.OnOtherBranch.Covers(name) {
+		return false
+	}
+	m.findGuesses()
+	isKnown := func(p *graph.Pair) bool { return !p.IsOnDemand() }
+	return len(m.naming[name]) > 0 && !slices.ContainsFunc(m.naming[name], isKnown)
+}
+
 // needsOwnApp reports whether the app of a changed file is compared, besides the file's readers. One that has given way to a reader
 // on the map, as the dependency of a chart does, is not if that reader shows the change.
 func (m *Map) needsOwnApp(name string, covered coverage, hasWorkingReader bool) bool {
@@ -67,7 +77,20 @@ func (m *Map) needsOwnApp(name string, covered coverage, hasWorkingReader bool) 
 	case g.isFolder:
 		return !m.isPassedOver(g.dir, name, covered.Ledger)
 	}
-	return !hasWorkingReader || m.sameAs(g) != nil
+	return !hasWorkingReader || m.sameAs(g) != nil || g.isKustomization
+}
+
+// mayOverride reports whether an assumed overlay keeps its objects although a file of a kustomization below it changes, and that
+// kustomization may be deployed by itself.
+func (m *Map) mayOverride(overlay *guess, name string) bool {
+	if !overlay.isKustomization || overlay.set != nil || overlay.mayDiffer(m.ctx) {
+		return false
+	}
+	own := m.guessFor(name)
+	if own == nil || !own.isKustomization || own.dir == overlay.dir {
+		return false
+	}
+	return !isNamedAsBase(own.dir) && !m.Work.Kustomizations().ByFolder[own.dir].IsComponent
 }
 
 // sameAs returns the guess of the map that is the same app as a new one, or nil.
@@ -86,16 +109,12 @@ func (m *Map) concernedBy(name string, covered coverage) []*guess {
 	if !changeset.Has(m.Work.Tree, name) {
 		m.load(m.builtFrom(m.Base.Kustomizations().MayReach(name)))
 	}
-	isValueFile := m.naming[name] != nil && path.Base(name) != render.DefaultsFile
 	concerned := group.Where(m.guesses, func(g *guess) bool {
 		hasNoObjects := g.cannotRender != nil || g.isOfFailedSet()
 		if hasNoObjects || covered.OnOtherBranch[g.dir] || m.isShownByKnownApp(g, name) {
 			return false
 		}
-		return slices.ContainsFunc(g.pairs, func(p *graph.Pair) bool {
-			read := p.ReadPaths()
-			return read[name] || (read.Covers(name) && !isValueFile)
-		})
+		return slices.ContainsFunc(g.pairs, func(p *graph.Pair) bool { return len(p.UsedAmong([]string{name})) > 0 })
 	})
 	m.try(concerned)
 	return concerned
@@ -110,7 +129,7 @@ func (m *Map) isShownByKnownApp(g *guess, name string) bool {
 	if g.fit.path != "" {
 		return slices.ContainsFunc(m.naming[g.fit.path], ofSet)
 	}
-	return slices.ContainsFunc(m.Known, func(p *graph.Pair) bool { return p.IsAtOrBelow(ofSet) && p.ReadPaths().Covers(name) })
+	return slices.ContainsFunc(m.Known, func(p *graph.Pair) bool { return p.IsAtOrBelow(ofSet) && len(p.UsedAmong([]string{name})) > 0 })
 }
 
 // try renders some loaded guesses, and records why one is of no use.

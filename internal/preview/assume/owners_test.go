@@ -135,8 +135,12 @@ func TestOwnersOfCharts(t *testing.T) {
 		},
 		"a root chart is compared with its defaults already": {base: root, change: files{"apps/values.yaml": "size: 2"}},
 		"a root chart is not compared with another value file yet": {
-			base: root, change: files{"apps/values-prod.yaml": "size: 2"},
+			base: join(root, files{"apps/values-prod.yaml": "size: 1"}), change: files{"apps/values-prod.yaml": "size: 2"},
 			want: []guess{{"the chart apps with values-prod.yaml", "web= apps=1", "web= apps=2"}},
+		},
+		"a new value file is a new app": {
+			base: web, change: files{"Web_App/values-north.yaml": "size: 2"},
+			want: []guess{{"the chart Web_App with values-north.yaml", "", "web-app=2"}},
 		},
 		"the value file of an environment is compared already": {
 			base:   join(root, chart("apps", "", "{{ if .Values.size }}\n"+app("web", "path: web")+"{{ end }}"), files{"apps/values-prod.yaml": "size: 1"}),
@@ -154,6 +158,27 @@ func TestOwnersOfKustomizations(t *testing.T) {
 		"the outermost kustomizations that include the file": {
 			base: join(base, overlay, prod), change: edit,
 			want: []guess{{"the kustomization cache/dev", "dev-a=1", "dev-a=2"}, {"the kustomization clusters/prod", "eu-a=1", "eu-a=2"}},
+		},
+		"a kustomization that its sibling copies into another namespace": {
+			base: files{
+				"sites/guide/kustomization.yaml": "{resources: [a.yaml], namespace: guide}", "sites/guide/a.yaml": configMap("a", "1"),
+				"sites/guide-de/kustomization.yaml": "{resources: [../guide], namespace: guide-de, namePrefix: de-}",
+			},
+			change: files{"sites/guide/a.yaml": configMap("a", "2")},
+			want:   []guess{{"the kustomization sites/guide", "a=1", "a=2"}, {"the kustomization sites/guide-de", "de-a=1", "de-a=2"}},
+		},
+		"a kustomization whose change each overlay overrides": {
+			base: files{
+				"guide/kustomization.yaml": "resources: [a.yaml]", "guide/a.yaml": configMap("a", "1"),
+				"de/kustomization.yaml": "{resources: [../guide], patches: [{path: a.yaml}]}", "de/a.yaml": configMap("a", "5"),
+			},
+			change: files{"guide/a.yaml": configMap("a", "2")},
+			want:   []guess{{"the kustomization de", "a=5", "a=5"}, {"the kustomization guide", "a=1", "a=2"}},
+		},
+		"a base is no app, even if each overlay overrides its change": {
+			base:   join(base, files{"cache/dev/kustomization.yaml": "{resources: [../base], patches: [{path: a.yaml}]}", "cache/dev/a.yaml": configMap("a", "5")}),
+			change: edit,
+			want:   []guess{{"the kustomization cache/dev", "a=5", "a=5"}},
 		},
 		"an overlay that a change of its base breaks": {
 			base:   join(base, files{"cache/dev/kustomization.yaml": "{resources: [../base], patches: [{path: a.yaml}]}", "cache/dev/a.yaml": configMap("a", "5")}),

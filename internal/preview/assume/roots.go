@@ -34,9 +34,10 @@ func Roots(ctx context.Context, apps *graph.Graph, base, work *graph.Forest) {
 // assumeRootCharts adds a root for each chart that no known app reads, and that renders Applications with its default
 // values. The forests must have been expanded.
 func (r guesser) assumeRootCharts(ctx context.Context, base, work *graph.Forest) {
-	guesses := r.rootCharts(ctx, base, work)
+	read := reachOf(base, work)
+	guesses := r.rootCharts(ctx, read)
 	loadGuesses(ctx, guesses)
-	guesses = r.byEnvironment(ctx, guesses)
+	guesses = r.byEnvironment(ctx, guesses, read)
 	dropFailingOwners(guesses)
 	guesses = slices.DeleteFunc(guesses, func(g *guess) bool {
 		isUnavailable := g.after.Hidden != nil && graph.CauseOf(g.after.Hidden) == result.CauseUnavailable
@@ -71,8 +72,7 @@ func reachOf(base, work *graph.Forest) changeset.Paths {
 }
 
 // rootCharts returns a guess for each chart of either side that is written for Applications, and that nothing reads.
-func (r guesser) rootCharts(ctx context.Context, base, work *graph.Forest) []*guess {
-	read := reachOf(base, work)
+func (r guesser) rootCharts(ctx context.Context, read changeset.Paths) []*guess {
 	dirs := slices.Concat(changeset.TopCharts(r.Base.Tree), changeset.TopCharts(r.Work.Tree))
 	slices.Sort(dirs)
 	var charts []string

@@ -138,6 +138,27 @@ func TestRootChartsByEnvironment(t *testing.T) {
 			base: join(stages, chart("apps", "", app("stages", `path: stages, helm: {valueFiles: ["values-{{ .Values.stage }}.yaml"]}`))),
 			want: []guess{dev},
 		},
+		"an installer's chart shows that the environments are meant, although the defaults work": {
+			base: join(stages, files{"stages/values.yaml": "stage: prod"},
+				chart("seed", "", app("root", `path: stages, helm: {valueFiles: ["values-{{ print .Values.stage }}.yaml"]}`))),
+			want: []guess{dev},
+		},
+		"an Application from a missing value is no app": {
+			base: join(shop, chart("stages", "", app("web", `path: shop, helm: {valueFiles: ["envs/{{ .Values.stage }}/values.yaml"]}`))),
+		},
+		"an Application stays if the change takes its value away": {
+			base:   join(shop, chart("stages", "stage: prod", app("web", `path: shop, helm: {valueFiles: ["{{ print .Values.stage }}.yaml"]}`))),
+			change: files{"stages/values.yaml": "{}"},
+			want:   []guess{{"the chart stages with its default values", "web in shop", "web in shop"}},
+		},
+		"an optional value file may lack its word": {
+			base: join(shop, chart("stages", "", app("web", `path: shop, helm: {ignoreMissingValueFiles: true, valueFiles: ["a-{{ .Values.zone }}.yaml"]}`))),
+			want: []guess{{"the chart stages with its default values", "web in shop", "web in shop"}},
+		},
+		"the value files can lie outside the chart, if it reads all their keys": {
+			base: join(stages, files{"stages/values-dev.yaml": removed, "envs/dev/apps.yaml": "stage: dev", "envs/prod/shop.yaml": "{stage: prod, size: 1}"}),
+			want: []guess{dev},
+		},
 	})
 }
 

@@ -100,6 +100,12 @@ func IsInToolFolder(name string) bool {
 	return strings.Contains("/"+name, "/.") && toolFolder.MatchString(name) // The pattern alone is slow.
 }
 
+// IsFixture reports whether a path is at or below a folder that holds the inputs of tests.
+func IsFixture(name string) bool {
+	name = "/" + name + "/"
+	return strings.Contains(name, "/testdata/") || strings.Contains(name, "/fixtures/")
+}
+
 // IsBootstrapOfFlux reports whether a file is in the folder that flux bootstrap writes, and that Flux itself applies.
 func IsBootstrapOfFlux(tree *source.Tree, name string) bool {
 	dir := path.Dir(name)

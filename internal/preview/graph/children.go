@@ -47,6 +47,10 @@ func (n *Node) findChildren(ctx context.Context) {
 			n.Hidden = err
 		}
 		for _, d := range found {
+			if in.Tool == render.ToolHelm && n.isUnfinished(ctx, d) {
+				n.Unfinished = append(n.Unfinished, d)
+				continue
+			}
 			child := n.Side.Node(d, n)
 			if i, twice := positions[child.ID()]; twice {
 				n.Children[i] = child

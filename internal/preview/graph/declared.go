@@ -121,6 +121,20 @@ func templateIn(file string, line int, cause error) *Declaration {
 	return &Declaration{Name: file, File: file, Line: line, Err: render.Unsupported("the file is a template of another program"), syntax: cause}
 }
 
+// UnparsedCause and UnparsedAdvice describe a declaration that HasBareAction.
+const (
+	UnparsedCause  = "the file looks like an Application or an ApplicationSet, but it is not YAML: it has a template action outside a string"
+	UnparsedAdvice = "move the condition into templatePatch, or add the file to preview.ignore in .apl.yaml if another program fills it in"
+)
+
+// HasBareAction reports whether the declaration stands for a document that is not YAML because of a template action. Argo CD fills in
+// only the strings of an ApplicationSet, so such a file is either a mistake or the template of another program.
+func (d *Declaration) HasBareAction() bool {
+	return d.syntax != nil && !errors.Is(d.syntax, errVariable)
+}
+
+var errVariable = errors.New("the Application has a variable such as ${name}, which Argo CD does not replace")
+
 // hasVariables reports whether the name, the namespace, a repo or a path of a declaration has a variable of Terraform or envsubst.
 func hasVariables(tree object) bool {
 	fields := []string{kubefields.NestedString(tree, "metadata", "name"), kubefields.NestedString(tree, "metadata", "namespace")}
@@ -151,7 +165,7 @@ func (f *parsedFile) add(file string, doc stream.Document, tree object) {
 			return nil
 		}
 		if hasVariables(item.Object) {
-			f.Declared = append(f.Declared, templateIn(file, item.Line, errors.New("the Application has a variable such as ${name}, which Argo CD does not replace")))
+			f.Declared = append(f.Declared, templateIn(file, item.Line, errVariable))
 			return nil
 		}
 		d.Locate = func(path values.Path) int {

@@ -57,6 +57,8 @@ type OperatorActions struct {
 	Deletes map[string]string
 	// Inputs holds the changed files that it accounts for.
 	Inputs map[string]bool
+	// Outputs holds the files that it writes on either side.
+	Outputs []string
 }
 
 // Graph loads the Applications and sets of both sides. It is safe for concurrent use.
@@ -87,11 +89,11 @@ func New(repo *source.Repo, changed *changeset.Changes, loader *render.Loader, o
 	return g
 }
 
-// Ignores reports whether .apl.yaml keeps a file from being listed as unowned, or the file is part of a recording or of Flux.
+// Ignores reports whether .apl.yaml keeps a file from being listed as unowned, or the file is part of a recording, of Flux or of a test.
 func (g *Graph) Ignores(name string) bool {
 	isRecorded := facts.IsRecorded(g.Base.Tree, name) || facts.IsRecorded(g.Work.Tree, name)
 	isOfFlux := changeset.IsBootstrapOfFlux(g.Base.Tree, name) || changeset.IsBootstrapOfFlux(g.Work.Tree, name)
-	return isRecorded || isOfFlux || g.isListed(name)
+	return isRecorded || isOfFlux || changeset.IsFixture(name) || g.isListed(name)
 }
 
 func (g *Graph) isListed(name string) bool { return g.Ignored != nil && g.Ignored(name) }

@@ -1,13 +1,16 @@
 package graph
 
 import (
+	"errors"
 	"maps"
 	"path"
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/render"
 )
 
 // Ledger holds what the known apps account for.
@@ -141,6 +144,22 @@ func (n *Node) MayBeReached() bool {
 	return (readsClusters && c.Clusters()) || n.HasChangeInScope()
 }
 
+// MayHideApps reports whether the node can own Applications that git does not show: it is a chart that is only assumed as a root, or
+// one of its sources HidesApps.
+func (n *Node) MayHideApps() bool {
+	return (n.Guessed && len(n.Children) > 0) || slices.ContainsFunc(n.Inputs, (*Input).HidesApps)
+}
+
+// HidesApps reports whether a source that is not available is likely to have unknown Applications. Those in the files of
+// a kustomization are known as they are written, unless a patch can make them read other files.
+func (in *Input) HidesApps() bool {
+	if in.Declares != render.Likely || !errors.Is(in.Hidden, source.ErrUnavailable) {
+		return false
+	}
+	hasThemInFiles := slices.ContainsFunc(in.Parts, func(part render.File) bool { return Declares(part.Text) })
+	return in.ReadsAnything || !hasThemInFiles
+}
+
 // IsShownByOthers reports whether the roots that stand for the apps of an unchanged set show all that the change can do to those.
 func (p *Pair) IsShownByOthers() bool {
 	if len(p.Shown) == 0 || !p.SameInput() {
@@ -156,4 +175,15 @@ func (p *Pair) IsShownByOthers() bool {
 // HasChangeInScope reports whether a set that cannot be generated may read a changed file.
 func (n *Node) HasChangeInScope() bool {
 	return slices.ContainsFunc(n.scope, n.Side.Graph.Changes.Touch) || slices.ContainsFunc(n.scopeElsewhere, n.Side.mayChangeElsewhere)
+}
+
+// ChangedInScope returns the changed files that an app could deploy, and that a set which cannot be generated may read.
+func (n *Node) ChangedInScope() []string {
+	scope := changeset.Paths{}
+	scope.Add(n.scope...)
+	for _, place := range group.Where(n.scopeElsewhere, n.Side.mayChangeElsewhere) {
+		scope.Add(place.Path)
+	}
+	changes := n.Side.Graph.Changes
+	return group.Where(changes.Paths, func(name string) bool { return scope.Covers(name) && changes.Deployable()[name] })
 }

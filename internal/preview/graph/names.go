@@ -20,9 +20,6 @@ import (
 // environment. WHERE is the first thing in which all of them differ. An app that is assumed on demand changes no other name.
 func TellApart(pairs []*Pair) {
 	for _, same := range group.By(pairs, func(p *Pair) string { return fmt.Sprint(p.IsSet(), " ", p.shortName()) }) {
-		for _, p := range group.Where(same, (*Pair).IsOnDemand) {
-			p.isAmbiguous = len(same) > 1
-		}
 		same = slices.DeleteFunc(same, (*Pair).IsOnDemand)
 		if len(same) <= 1 || isOneMovedApp(same) {
 			continue
@@ -113,14 +110,13 @@ func (p *Pair) Name() string {
 	return p.shortName()
 }
 
-// LongName returns a name that no other pair has, after TellApart. Which assumed apps are loaded depends on the question, so after
-// UseLongNames, an app that one of them owns always has the name of its root.
+// LongName returns a name that no other pair has, after TellApart. Which assumed apps are loaded depends on the question, so an
+// app that one of them owns always has the name of its root.
 func (p *Pair) LongName() string {
-	needsRoot := p.usesLongName || p.isAmbiguous
 	switch {
 	case p.StandsFor != nil:
 		return phrase.Join("@", p.StandsFor.LongName(), p.Variant)
-	case p.Owner != nil && p.IsOnDemand() && needsRoot:
+	case p.Owner != nil && p.IsOnDemand():
 		return p.shortName() + "@" + p.Root().LongName()
 	case p.where == "":
 		return p.shortName()

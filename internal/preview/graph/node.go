@@ -62,6 +62,8 @@ type Node struct {
 	// Children holds the Applications and sets that the node owns. If Hidden is set, there can be more.
 	Children []*Node
 	Hidden   error
+	// Unfinished holds the Applications that an assumed chart renders from a missing value. They are not among its Children.
+	Unfinished []*Declaration
 	// reads holds what a set has read, and scope what it may read if it cannot be generated.
 	reads *source.Reader
 	scope []string
@@ -177,6 +179,7 @@ func (n *Node) loadApp(ctx context.Context) {
 	}
 	if twin := n.twin(ctx); twin != nil {
 		n.Hidden = twin.Hidden
+		n.Unfinished = twin.Unfinished
 		for i, in := range twin.Inputs {
 			n.Inputs[i].Hidden = in.Hidden
 		}

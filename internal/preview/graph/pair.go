@@ -7,9 +7,11 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -41,8 +43,6 @@ type Pair struct {
 	// where tells the pair from the others of its name, or is "".
 	where        string
 	usesLongName bool
-	// isAmbiguous takes the place of where for a pair that IsOnDemand.
-	isAmbiguous bool
 
 	prunings concurrent.Cache[struct{}, *syncrisk.Pruning]
 }
@@ -140,6 +140,41 @@ func (p *Pair) ReadPaths() changeset.Paths {
 	}
 	return read
 }
+
+// UsedAmong returns those of some files that rendering the pair uses, on either side; see source.Reader.Uses.
+func (p *Pair) UsedAmong(names []string) []string {
+	read := p.ReadPaths()
+	readers := slices.Concat(p.Before.Readers(), p.After.Readers())
+	return group.Where(names, func(name string) bool {
+		uses := func(r *source.Reader) bool { return r.Uses(name) }
+		return read[name] || (read.Covers(name) && slices.ContainsFunc(readers, uses))
+	})
+}
+
+// ReadsOperatorOutput reports whether the pair reads a file that apl-operator writes because of the change.
+func (p *Pair) ReadsOperatorOutput() bool {
+	return slices.ContainsFunc(p.Node().Side.Graph.Operator.Outputs, p.ReadPaths().Covers)
+}
+
+// SameOptions reports whether the sources of a pair that both sides have get the same options, also from .argocd-source.yaml.
+func (p *Pair) SameOptions() bool {
+	return slices.EqualFunc(p.Before.Inputs, p.After.Inputs, func(x, y *Input) bool { return x.Options == y.Options })
+}
+
+// SameSources reports whether the change leaves alone the fields of a manifest that decide its objects. A label or a sync policy of
+// an Application is not among them.
+func (p *Pair) SameSources() bool {
+	if p.SameSpec() {
+		return true
+	}
+	if p.Before == nil || p.After == nil || p.Before.App == nil || p.After.App == nil {
+		return false
+	}
+	differs := func(field string) bool { return !values.Equal(p.Before.specField(field), p.After.specField(field)) }
+	return !slices.ContainsFunc([]string{"source", "sources", "sourceHydrator", "destination"}, differs)
+}
+
+func (n *Node) specField(name string) any { return kubefields.NestedMap(n.Tree, "spec")[name] }
 
 // MovesCluster reports whether the app gets another destination cluster. The move is unsure if one side names the
 // cluster and the other gives its URL, because git does not show whether both mean one cluster.

@@ -117,7 +117,9 @@ func (n *Node) addScope(url, name string) {
 		n.scope = append(n.scope, name)
 		return
 	}
-	n.scopeElsewhere = append(n.scopeElsewhere, source.Place{URL: url, Path: name})
+	if name != "." || n.Side.Resembles(url) { // Every repo has a top folder, so that is no sign of this one.
+		n.scopeElsewhere = append(n.scopeElsewhere, source.Place{URL: url, Path: name})
+	}
 }
 
 // mayBeThisRepo reports whether a URL in a set is that of this repo, or is not known before its generators have run.

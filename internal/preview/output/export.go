@@ -93,7 +93,7 @@ func Apps(ctx context.Context, pairs []*graph.Pair, o Options) ([]App, error) {
 	apps := make([]App, len(compared))
 	err = concurrent.Each(ctx, compared, func(i int, c *rendered.Comparison) {
 		hide := func(text string) string { return contents.HideInMessage(maskers[i].Hide(text)) }
-		a := App{Name: contents.HideTokens(c.Pair.Name())}
+		a := App{Name: contents.HideTokens(selected[i].Name())}
 		failed := c.After.Failed
 		switch {
 		case failed != nil:

@@ -62,7 +62,7 @@ func (a App) ownFindings() (found []finding.Finding) {
 		found = append(found, f)
 	}
 	slices.Reverse(found)
-	if a.Result == Failed && !a.FailsInBase {
+	if a.StartsToFail() {
 		failure.Rule = RuleFailed
 		failure.Severity = finding.Warning
 		found = append(found, failure)
@@ -80,21 +80,23 @@ func (a App) ignoredFields() []finding.Finding {
 	return nil
 }
 
-// unchecked returns a warning if the change affects the app, and the app lacks a chart, exceeds a limit or renders on neither side.
-// What no run can render, such as the app of a plugin, gets none. Neither does a removed app, whose unknown objects are a risk.
+// unchecked returns a warning if the change reaches the app, and the app lacks a chart or exceeds a limit. It also returns one for a
+// changed file that only this app reads, if the app renders on neither side. What no run can render, such as the app of a plugin, gets
+// no warning. Neither does a removed app, whose unknown objects are a risk.
 func (a App) unchecked() []finding.Finding {
 	f := finding.Finding{Rule: decision.RuleUnchecked, Severity: finding.Warning, Message: "the objects of " + a.Name + " could not be checked"}
+	failsAlike := a.Rendering == FailsAlike
 	switch {
-	case a.Untouched, a.IsBystander, a.IsBesideKnownApps, a.IsIgnored, a.Result == Removed:
+	case a.Reach != Reached, a.IsOldFailure(), a.IsIgnored, a.Result == Removed:
 		return nil
 	case a.Cause == CauseUnavailable:
 		f.Chart = finding.ChartUnavailable
 		f.Next = "run the same command with --fetch"
-	case a.NeverRenders && a.Guess != "":
+	case failsAlike && a.Guess != "":
 		f.Next = finding.Prose("pass its Application with -f, or commit that; " + IgnoreAdvice(a.Guess))
-	case a.NeverRenders && a.Assumptions != nil:
+	case failsAlike && a.Assumptions != nil:
 		f.Next = "pass what git does not show with -f, such as the cluster Secrets of its ApplicationSet"
-	case a.NeverRenders:
+	case failsAlike:
 		f.Next = "first repair what keeps it from rendering"
 	case a.Cause != CauseLimit:
 		return nil

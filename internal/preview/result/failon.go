@@ -88,13 +88,13 @@ func (r *Report) conditions() map[string]bool {
 		for _, f := range app.unaccepted() {
 			present[f.Rule] = present[f.Rule] || f.Severity != finding.Info
 		}
-		if app.isIncomplete() && !app.IsBesideKnownApps {
+		if app.isIncomplete() && !app.isBesideKnownApps() {
 			present[string(NotCompared)] = true
 		}
 		if app.Result == Failed {
 			present[string(Failed)] = true
 		}
-		if app.IsUnavailable && !app.Untouched && !app.IsIgnored && !app.accepts(decision.RuleUnchecked) {
+		if app.IsUnavailable && app.Reach == Reached && !app.IsIgnored && !app.accepts(decision.RuleUnchecked) {
 			present[Unavailable] = true
 		}
 		if app.AcceptedLoss != "" {
@@ -124,6 +124,14 @@ func (r *Report) conditions() map[string]bool {
 		present[string(syncrisk.Refused)] = true
 	}
 	return present
+}
+
+// isBesideKnownApps reports whether an app renders, only its Application is assumed, and known apps read its changed files too. An example
+// is values-local.yaml after a change of its chart's templates, but not after a change of that file.
+func (a App) isBesideKnownApps() bool {
+	isCompared := a.Reach == Reached && a.Result != Failed && a.Reason == ""
+	assumesMore := slices.ContainsFunc(a.Assumptions, func(one Assumption) bool { return one.Kind != AssumedApplication })
+	return isCompared && !assumesMore && len(a.Unproven) == 0
 }
 
 // LosesData reports whether the app has a risk of data loss that is not accepted.

@@ -27,11 +27,11 @@ func TestFailOnFound(t *testing.T) {
 		"App": {"An app that is deleted with unknown objects has the risk itself.",
 			App{Result: Removed, Reason: "a plugin", Risks: []syncrisk.Risk{{Kind: syncrisk.DataLoss}}}, "data-loss,prune,not-compared"},
 		"Failed":       {"A failed render has no known risks.", App{Result: Failed}, "failed,newly-failed"},
-		"OldFailure":   {"The change is not to blame for an old failure.", App{Result: Failed, FailsInBase: true}, "failed"},
+		"OldFailure":   {"The change is not to blame for an old failure.", App{Result: Failed, Rendering: FailsAlike}, "failed"},
 		"Unavailable":  {"A chart that cannot be had may not exist.", App{Result: NotCompared, Reason: "no chart", IsUnavailable: true}, "unavailable,not-compared"},
 		"AcceptedLoss": {"A loss that is meant only prunes.", App{Risks: []syncrisk.Risk{{Kind: syncrisk.DataLoss}}, AcceptedLoss: "It has moved.", AcceptedObjects: []string{"application"}}, "prune"},
 		"NotCompared":  {"Neither has an app that was not compared.", App{Result: NotCompared, Reason: "a plugin"}, "not-compared"},
-		"Untouched":    {"An app that the change cannot affect blocks nothing.", App{Result: NotCompared, Reason: "a plugin", Untouched: true}, ""},
+		"Untouched":    {"An app that the change cannot affect blocks nothing.", App{Result: NotCompared, Reason: "a plugin", Reach: NotReached}, ""},
 	} {
 		// The first value stands for several others.
 		found := FailOn(FailOnValues()[1:]).Found(&Report{Apps: []App{{Result: Same}, c.app}})

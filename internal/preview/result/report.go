@@ -108,7 +108,9 @@ func (r *Report) Incomplete() bool {
 	return slices.ContainsFunc(r.Apps, App.isIncomplete)
 }
 
-func (a App) isIncomplete() bool { return (a.Reason != "" || a.Assumptions != nil) && !a.Untouched }
+func (a App) isIncomplete() bool {
+	return (a.Reason != "" || a.Assumptions != nil) && a.MayBeAffected()
+}
 
 // Uncertain reports whether the change can do more than the report shows: it is incomplete, or an app has an error.
 func (r *Report) Uncertain() bool {
@@ -154,10 +156,10 @@ type App struct {
 	File        string `json:"file"`
 	Line        int    `json:"line,omitempty"`
 	Result      Result `json:"result"`
-	// Reason explains why objects were not compared. Untouched is true if none of the app's inputs changed either.
-	Reason    string `json:"reason,omitempty"`
-	Cause     Cause  `json:"cause,omitempty"`
-	Untouched bool   `json:"untouched,omitempty"`
+	// Reason explains why objects were not compared.
+	Reason string `json:"reason,omitempty"`
+	Cause  Cause  `json:"cause,omitempty"`
+	Reach  Reach  `json:"untouched,omitzero"`
 	// Next is the end of Reason that says what to do, or "".
 	Next finding.Advice `json:"-"`
 	// SharedReason stands for Reason in a list of apps that all lack a download, or is "".
@@ -196,29 +198,21 @@ type App struct {
 
 	// Judged counts the added and changed objects by the reason why they were not checked.
 	Judged syncrisk.Counts `json:"-"`
-	// MayHideApps is true for an unchanged root chart, which is only listed because its real values may yield more apps.
-	MayHideApps bool `json:"-"`
+	// Unproven holds the changed files that only this entry could show, and for which it is no proof. Either the app fails on both
+	// sides and no rendered app reads these files, or the app is only assumed and no known app reads them.
+	Unproven []string `json:"-"`
+	// Rendering says whether the app fails without the change too.
+	Rendering Rendering `json:"-"`
 	// IsUncounted is true for an untouched entry that is no known app, such as a set that cannot be generated.
 	IsUncounted bool `json:"-"`
 	// IsAssumed is true for what stands for the unknown apps of its Set, and for a folder that no known Application applies.
 	IsAssumed bool `json:"-"`
 	// IsIgnored is true if preview.ignore covers the Application, and no other app deploys it. Nothing then fails for want of its objects.
 	IsIgnored bool `json:"-"`
-	// IsBesideKnownApps is true for an assumed folder or value file that renders, if known apps read its changed files too. It is
-	// as likely an example as an environment, so it does not fail --fail-on not-compared.
-	IsBesideKnownApps bool `json:"-"`
-	// IsBystander is true for an app that is not compared, and is not known to read a changed file.
-	IsBystander bool `json:"-"`
 	// OfOwners holds those Assumptions that are about an owner of the app.
 	OfOwners []Assumption `json:"-"`
-	// FailsInBase is true if the app does not render without the change, and the change adds no failure to that.
-	FailsInBase bool `json:"-"`
-	// NeverRenders is true if no side shows the app's objects, although no chart is missing, and the change repairs no failure.
-	NeverRenders bool `json:"-"`
 	// Guess is the folder or the value file of an app that is only assumed, as preview.ignore takes it. It is "" for a known app.
 	Guess string `json:"-"`
-	// IsRepaired is true if the app renders only with the change.
-	IsRepaired bool `json:"-"`
 	// IsUnavailable is true if the change touches the app, and the work tree names a chart or a repo for it that cannot be had.
 	IsUnavailable bool `json:"-"`
 }

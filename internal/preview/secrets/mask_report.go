@@ -33,6 +33,9 @@ func hideInEntry(a *result.App, secrets mask.Contents) {
 			assumptions[i].Flag = secrets.HideTokens(assumption.Flag)
 		}
 	}
+	for i, file := range a.Unproven {
+		a.Unproven[i] = secrets.HideTokens(file)
+	}
 	for i, file := range a.Files {
 		a.Files[i].File = secrets.HideTokens(file.File)
 	}

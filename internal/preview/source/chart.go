@@ -42,6 +42,14 @@ func (t *Tree) chartKey(dir string) string {
 	return t.chartKeys.Get(dir, func() string { return t.Digest(inputs(t, dir)...) })
 }
 
+// chartKeyWithout is like chartKey, but leaves out some files. For one chart, those must be either none or always the same.
+func (t *Tree) chartKeyWithout(dir string, passedOver map[string]bool) string {
+	if len(passedOver) == 0 {
+		return t.chartKey(dir)
+	}
+	return t.usedChartKeys.Get(dir, func() string { return t.digestWithout(passedOver, inputs(t, dir)) })
+}
+
 // inputs returns the folders of a chart and of its file:// dependencies.
 func inputs(t *Tree, dir string) []string {
 	return t.chartFolders.Get(dir, func() []string {

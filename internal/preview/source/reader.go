@@ -31,6 +31,14 @@ type Reader struct {
 	side    *Side
 	mode    Mode
 	content strings.Builder
+	// charts holds the charts of the side's tree that were read whole.
+	charts []*chartRead
+}
+
+// chartRead is the folder of a chart, and those of its files that do not count as read.
+type chartRead struct {
+	dir        string
+	passedOver map[string]bool
 }
 
 // Place is a file or folder of a repo.
@@ -44,7 +52,28 @@ func (s *Side) ReaderOf(mode Mode) *Reader { return &Reader{side: s, mode: mode}
 
 // Content returns a fingerprint of the names and the content of all files that were read from the side. A missing file
 // adds nothing to the fingerprint, so the fingerprint changes when that file is created.
-func (r *Reader) Content() string { return r.content.String() }
+func (r *Reader) Content() string {
+	content := r.content.String()
+	for _, c := range r.charts {
+		content += r.side.Tree.chartKeyWithout(c.dir, c.passedOver)
+	}
+	return content
+}
+
+// Uses reports whether a file or folder of this repo has been read. In a chart's folder, the value files that the app does not list
+// have not been read, unless a template may load them.
+func (r *Reader) Uses(name string) bool {
+	if slices.Contains(r.Paths, name) {
+		return true
+	}
+	isInFolder := func(folder string) bool { return folder == "." || strings.HasPrefix(name, folder+"/") }
+	if !slices.ContainsFunc(r.Paths, isInFolder) {
+		return false
+	}
+	_, err := r.side.Tree.Lstat(name)
+	passesOver := func(c *chartRead) bool { return c.passedOver[name] }
+	return err == nil && !slices.ContainsFunc(r.charts, passesOver)
+}
 
 // Source returns the git repo or the chart archive that a source names, with the source's folder in it. A source can read
 // files outside that folder, such as ../base.
@@ -63,14 +92,19 @@ func (r *Reader) Source(ctx context.Context, src chart.Source) (render.Checkout,
 	checkout := render.Checkout{Files: r.watch(folder.files, src.RepoURL), Dir: folder.dir, Revision: revision}
 	checkout.IsSameCommit = func(other string) (bool, bool) { return r.side.isSameCommit(ctx, src.RepoURL, src.Revision, other) }
 	checkout.Chart = func() render.Chart {
+		var passOver func(map[string]bool)
 		isInPreviewedTree := folder.files == r.side.Tree
 		if isInPreviewedTree { // Record the chart's files as read, so that a change to them counts for the app.
+			read := &chartRead{dir: folder.dir}
+			r.charts = append(r.charts, read)
 			r.Paths = append(r.Paths, folder.files.reached(folder.dir)...)
-			r.content.WriteString(folder.key())
+			r.content.WriteString(string(r.mode))
+			passOver = func(files map[string]bool) { read.passedOver = files }
 		}
 		load := func() (*chart.Chart, string, error) { return r.side.repo.load(folder) }
 		return render.Chart{
 			Key: folder.key(), Digest: folder.digest, Files: folder.files, Folders: inputs(folder.files, folder.dir), Inexact: folder.inexact, Load: load,
+			PassOver:   passOver,
 			Dependency: func(src chart.Source) (render.Chart, error) { return r.side.repo.dependency(ctx, r.mode, src) },
 		}
 	}

@@ -49,7 +49,7 @@ type Tree struct {
 	note    string
 
 	// These caches are keyed by the folder of a chart.
-	chartKeys                concurrent.Cache[string, string]
+	chartKeys, usedChartKeys concurrent.Cache[string, string]
 	chartFolders, chartPaths concurrent.Cache[string, []string]
 }
 
@@ -178,10 +178,15 @@ func (t *Tree) Escapes(name string) bool {
 }
 
 // Digest identifies the names and content of files and folders, through links. A missing path has a digest too.
-func (t *Tree) Digest(paths ...string) string {
+func (t *Tree) Digest(paths ...string) string { return t.digestWithout(nil, paths) }
+
+func (t *Tree) digestWithout(leftOut map[string]bool, paths []string) string {
 	sum := sha256.New()
 	for _, name := range paths {
 		err := t.walk(path.Clean(name), func(name, real string, e entry, err error) error {
+			if leftOut[name] {
+				return nil
+			}
 			if err == nil && e.id == "" {
 				var data []byte
 				data, err = t.read(real, e)

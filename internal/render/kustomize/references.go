@@ -22,6 +22,8 @@ type References struct {
 	// Plugins holds the entries of generators, transformers and validators. Each is a path, or a configuration as text.
 	Plugins     []string
 	IsComponent bool
+	// Namespace is the namespace that the kustomization gives its objects, or "".
+	Namespace string
 	// OnlyLists is true if the kustomization has nothing but resources, and so changes no object.
 	OnlyLists bool
 }
@@ -36,6 +38,7 @@ func ReadReferences(text []byte) References {
 		Others:      entriesOf(k, "replacements", "crds", "configurations", "openapi", "generators", "transformers", "validators"),
 		Plugins:     entriesOf(k, "generators", "transformers", "validators"),
 		IsComponent: k["kind"] == types.ComponentKind,
+		Namespace:   kubefields.NestedString(k, "namespace"),
 	}
 	if r.Resources == nil && !isValid(text) {
 		r.Resources = wordsOf(text)

@@ -74,7 +74,7 @@ func previewVerdict(p *result.Report) (verdict, counts string) {
 		result.NotCompared: "not compared",
 		result.Same:        "with the same objects",
 	}
-	isUnchanged := func(a result.App) bool { return a.Untouched && a.Result == result.Same }
+	isUnchanged := func(a result.App) bool { return !a.MayBeAffected() && a.Result == result.Same }
 	var parts []string
 	for _, outcome := range []result.Result{result.Failed, result.Changed, result.Added, result.Removed, result.NotCompared, result.Same} {
 		if n := len(appNames(apps, func(a result.App) bool { return a.Result == outcome && !isPassedBy(a) && !isUnchanged(a) })); n > 0 {
@@ -102,14 +102,14 @@ func shareOf(apps []result.App, all string) string {
 	if changing == 1 {
 		share += "s"
 	}
-	if unknown := len(appNames(apps, func(a result.App) bool { return a.Result == result.NotCompared && !a.Untouched })); unknown > 0 {
+	if unknown := len(appNames(apps, func(a result.App) bool { return a.Result == result.NotCompared && a.MayBeAffected() })); unknown > 0 {
 		share += fmt.Sprintf(", %d not compared", unknown)
 	}
 	return share
 }
 
 // isPassedBy reports whether an app was not compared, and the change touches none of its files.
-func isPassedBy(a result.App) bool { return a.Result == result.NotCompared && a.Untouched }
+func isPassedBy(a result.App) bool { return a.Result == result.NotCompared && !a.MayBeAffected() }
 
 // verdictCaveats returns sentences that count what a preview does not know or assumes, and its warnings. Each sentence
 // starts with a space. The given apps are those entries of p that are not mere files.
@@ -120,10 +120,10 @@ func verdictCaveats(p *result.Report, apps []result.App) string {
 	if names := appNames(p.Apps, differsInUnknownWay); names != nil {
 		caveats = fmt.Sprintf(" The objects of %s are unknown.", finding.Count(len(names), "affected app"))
 	}
-	if files := appNames(p.Apps, func(a result.App) bool { return a.IsFile() && !a.Untouched }); files != nil {
+	if files := appNames(p.Apps, func(a result.App) bool { return a.IsFile() && a.MayBeAffected() }); files != nil {
 		caveats += fmt.Sprintf(" The effect of %s is unknown.", finding.Count(len(files), "path"))
 	}
-	if names := appNames(apps, func(a result.App) bool { return a.Assumptions != nil && !a.Untouched }); names != nil {
+	if names := appNames(apps, func(a result.App) bool { return a.Assumptions != nil && a.MayBeAffected() }); names != nil {
 		caveats += fmt.Sprintf(" For %s, that rests on an assumption.", finding.Count(len(names), "app"))
 	}
 	if warnings := p.Warnings(); warnings > 0 {
@@ -151,7 +151,7 @@ func (v View) notCompared(apps []result.App, untouched bool) report.Group {
 	g.Header = []string{"App", "Reason"}
 	apps = group.Where(apps, func(a result.App) bool {
 		isInChangedFiles := a.IsFile() && !untouched // changedFiles lists this entry.
-		return a.Reason != "" && a.Untouched == untouched && !isInChangedFiles
+		return a.Reason != "" && a.MayBeAffected() != untouched && !isInChangedFiles
 	})
 	// A reason reads "SUBJECT: CAUSE", where the subject can be a chart. Without Wide, the same cause gets one entry.
 	cause := func(a result.App) string {
@@ -170,7 +170,7 @@ func (v View) notCompared(apps []result.App, untouched bool) report.Group {
 // changedFiles lists, by reason, the changed files whose effect is unknown.
 func (v View) changedFiles(apps []result.App) report.Group {
 	g := report.Group{Title: "PATHS WHOSE EFFECT IS UNKNOWN", Anchor: anchorPaths, Header: []string{"Path", "Reason"}}
-	files := group.Where(apps, func(a result.App) bool { return a.IsFile() && !a.Untouched })
+	files := group.Where(apps, func(a result.App) bool { return a.IsFile() && a.MayBeAffected() })
 	for _, same := range group.By(files, func(a result.App) string { return a.Reason }) {
 		v.addReason(&g, report.Distinct(same, func(a result.App) string { return a.Name }), same[0].Reason)
 	}
@@ -183,7 +183,7 @@ func (v View) assumed(apps []result.App) report.Group {
 	type use struct{ app, text, general string }
 	var uses []use
 	for _, a := range apps {
-		if a.Untouched {
+		if !a.MayBeAffected() {
 			continue
 		}
 		for _, assumption := range a.Assumptions {
@@ -207,7 +207,7 @@ func (v View) assumed(apps []result.App) report.Group {
 		}
 		v.addReason(&g, report.Distinct(same, func(u use) string { return u.app }), text)
 	}
-	if i := slices.IndexFunc(apps, func(a result.App) bool { return a.IsAssumed && a.Set == "" && !a.Untouched }); i >= 0 && len(uses) > 0 {
+	if i := slices.IndexFunc(apps, func(a result.App) bool { return a.IsAssumed && a.Set == "" && a.MayBeAffected() }); i >= 0 && len(uses) > 0 {
 		v.addReason(&g, []string{apps[i].Name}, result.IgnoreAdvice("it"))
 	}
 	return g

@@ -67,7 +67,7 @@ func SettingsToAccept(p *result.Report, blocking []finding.Finding) string {
 	}
 	unchecked := appsOf(group.Where(warnings, isUnchecked))
 	for _, a := range p.Apps {
-		if a.NeverRenders && a.Guess != "" && a.Guess != "." && slices.Contains(unchecked, a.UniqueName()) {
+		if a.Rendering == result.FailsAlike && a.Guess != "" && a.Guess != "." && slices.Contains(unchecked, a.UniqueName()) {
 			ignored = append(ignored, phrase.JSON("/"+a.Guess))
 		}
 	}

@@ -18,19 +18,23 @@ import (
 // maxInHeading limits a message or a reason in the first line of a preview.
 const maxInHeading = 120
 
+// isOnlyOldFailure reports whether an entry has nothing to say but that its app still does not render.
+func isOnlyOldFailure(a result.App) bool {
+	return a.IsOldFailure() && len(a.Risks) == 0 && !finding.HasError(a.Findings)
+}
+
 // worstEffect returns the words with which a preview begins, such as "Deletes the Service shop/web". What breaks or is lost
 // comes first, then what is doubtful or unknown, and then what the change simply does.
 func worstEffect(apps []result.App) string {
 	noEffect := "Changes no object"
-	if slices.ContainsFunc(apps, isPassedBy) {
+	if slices.ContainsFunc(apps, isPassedBy) || slices.ContainsFunc(apps, result.App.IsOldFailure) {
 		noEffect += " that was compared"
 	}
-	apps = group.Where(apps, concernsChange)
-	isNewFailure := func(a result.App) bool { return a.Result == result.Failed && !a.FailsInBase }
+	apps = group.Where(apps, func(a result.App) bool { return concernsChange(a) && !isOnlyOldFailure(a) })
 	isFailure := func(a result.App) bool { return a.Result == result.Failed }
 	return cmp.Or(
 		riskWords(apps, syncrisk.DataLoss, syncrisk.OlderDatabase),
-		appWordsWithCause(apps, isNewFailure, "Breaks the rendering of "),
+		appWordsWithCause(apps, result.App.StartsToFail, "Breaks the rendering of "),
 		riskWords(apps, syncrisk.Refused, syncrisk.Immutable, syncrisk.BrokenReference),
 		riskWords(apps, syncrisk.PodSecurity, syncrisk.LimitRange, syncrisk.Conflict, syncrisk.BreakingCRD, syncrisk.LeavesNodes),
 		appWordsWithCause(apps, isFailure, "Does not repair the rendering of "),
@@ -39,7 +43,7 @@ func worstEffect(apps []result.App) string {
 		appWords(apps, func(a result.App) bool { return a.Result == result.Removed }, "Removes the app "),
 		riskWords(apps, syncrisk.Prune),
 		appWords(apps, func(a result.App) bool { return a.Result == result.Added }, "Adds the app "),
-		appWords(apps, func(a result.App) bool { return a.IsRepaired }, "Repairs the rendering of "),
+		appWords(apps, func(a result.App) bool { return a.Rendering == result.Repaired }, "Repairs the rendering of "),
 		unknownWords(apps),
 		riskWords(apps, syncrisk.Image, syncrisk.Restart),
 		objectWords(apps),
@@ -104,7 +108,7 @@ func keyAndMessage(f finding.Finding) string {
 
 // unknownWords names the first app or path that the change touches, and that was not compared. It returns "" if there is none.
 func unknownWords(apps []result.App) string {
-	isUnknown := func(a result.App) bool { return a.Reason != "" && !a.Untouched }
+	isUnknown := func(a result.App) bool { return a.Reason != "" && a.MayBeAffected() }
 	isUnknownApp := func(a result.App) bool { return isUnknown(a) && !a.IsFile() }
 	apps = slices.Concat(group.Where(apps, needsLook), slices.DeleteFunc(slices.Clone(apps), needsLook)) // These give the sign.
 	if words := appWordsWithCause(apps, isUnknownApp, "Has an unknown effect on "); words != "" {
@@ -286,5 +290,5 @@ func needsLook(a result.App) bool {
 		return slices.Contains([]result.AssumptionKind{result.AssumedAPI, result.AssumedArgoCD, result.AssumedBuildOption}, assumption.Kind)
 	}
 	canBeCompared := a.Cause == result.CauseUnavailable || a.Cause == result.CauseLimit
-	return !a.Untouched && (canBeCompared || slices.ContainsFunc(a.Assumptions, dependsOnIt))
+	return a.MayBeAffected() && !a.IsOldFailure() && (canBeCompared || slices.ContainsFunc(a.Assumptions, dependsOnIt))
 }

@@ -27,7 +27,7 @@ func gaps(apps []result.App) (links []report.Link) {
 		{anchorPaths, "effect unknown", result.App.IsFile},
 		{anchorAssumed, "assumed", func(a result.App) bool { return a.Assumptions != nil }},
 	} {
-		if names := appNames(apps, func(a result.App) bool { return section.has(a) && !a.Untouched }); names != nil {
+		if names := appNames(apps, func(a result.App) bool { return section.has(a) && a.MayBeAffected() }); names != nil {
 			links = append(links, report.Link{Text: phrase.List(slices.Compact(names), fewNames), State: section.label, Anchor: section.anchor})
 		}
 	}
@@ -76,7 +76,7 @@ func stateOf(a result.App) string {
 }
 
 // concernsChange reports whether the change touches an app, or the app has a finding.
-func concernsChange(a result.App) bool { return !a.Untouched || a.Findings != nil }
+func concernsChange(a result.App) bool { return a.MayBeAffected() || a.Findings != nil }
 
 // withoutUntouched returns a report without the apps that the change cannot touch. A comment is about its change.
 func withoutUntouched(p *result.Report) *result.Report {

@@ -24,7 +24,7 @@ func pageSample() *result.Report {
 		{Name: "shop", File: "shop.yaml", Result: result.Changed, Objects: []result.Object{workload("web", ""), workload("jobs", "by hand"), workload("api", "")}},
 		{Name: "db", File: "db.yaml", Result: result.Changed, Objects: []result.Object{claim}},
 		{Name: "wiki", Result: result.NotCompared, Reason: "plugins are not run"},
-		{Name: "blog", Result: result.NotCompared, Reason: "plugins are not run", Untouched: true},
+		{Name: "blog", Result: result.NotCompared, Reason: "plugins are not run", Reach: result.NotReached},
 	}}
 }
 
@@ -137,7 +137,11 @@ func TestPreviewHeading(t *testing.T) {
 		return a
 	}
 	failed := func(name string, failsInBase bool) result.App {
-		return result.App{Name: name, Result: result.Failed, FailsInBase: failsInBase, Findings: []finding.Finding{{Severity: finding.Error, Message: "bad YAML"}}}
+		a := result.App{Name: name, Result: result.Failed, Findings: []finding.Finding{{Severity: finding.Error, Message: "bad YAML"}}}
+		if failsInBase {
+			a.Rendering = result.FailsAlike
+		}
+		return a
 	}
 	loss := object("PersistentVolumeClaim", manifest.Removed, syncrisk.Risk{Kind: syncrisk.DataLoss})
 	newImage := object("Deployment", manifest.Changed, syncrisk.Risk{Kind: syncrisk.Restart}, syncrisk.Risk{Kind: syncrisk.Image, Detail: "r.test/web:1 → r.test/web:2"})
@@ -160,7 +164,7 @@ func TestPreviewHeading(t *testing.T) {
 		"✅ Deletes the Service shop/web (":                           {changed(newImage, pruned)},
 		"✅ Changes the image web:1 → 2 (":                            {changed(newImage)},
 		"✅ Adds the Service shop/web, and 1 more object (":           {changed(object("Service", manifest.Added), object("Role", manifest.Changed))},
-		"✅ Changes no object that was compared (0 of 1 app change).": {{Name: "shop", Result: result.NotCompared, Reason: "plugins are not run", Untouched: true}},
+		"✅ Changes no object that was compared (0 of 1 app change).": {{Name: "shop", Result: result.NotCompared, Reason: "plugins are not run", Reach: result.NotReached}},
 	} {
 		previewed := &result.Report{Apps: apps}
 		heading, _, _ := strings.Cut(report.Markdown(View{Page: true}.Preview(previewed)), "\n")

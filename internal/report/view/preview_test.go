@@ -13,7 +13,7 @@ func TestPreviewStatesAssumptions(t *testing.T) {
 	previewed := &result.Report{Apps: []result.App{
 		{Name: "shop", Result: result.Same, Assumptions: local},
 		{Name: "wiki", Result: result.Same, Assumptions: local},
-		{Name: "blog", Result: result.Same, Assumptions: local, Untouched: true},
+		{Name: "blog", Result: result.Same, Assumptions: local, Reach: result.NotReached},
 	}}
 	r := View{}.Preview(previewed)
 	if !previewed.Incomplete() || !r.Neutral {

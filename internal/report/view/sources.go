@@ -10,14 +10,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 const editsColumn = "EDITS GO TO"
 
-// Sources lists the apps of an Argo CD repository that is no values repo. It only counts the assumed ones, unless the view is wide
-// or there are no others.
+// Sources lists the apps of an Argo CD repository that is no values repo. Of the assumed apps, it lists those that a parent renders.
+// It only counts the rest, unless the view is wide or there are no others.
 func (v View) Sources(list *argoapps.List, width int) *report.Report {
 	r := sourcesHeading(list)
 	table := v.narrowSources(v.SourceTable(list.Items), width)
@@ -25,18 +26,25 @@ func (v View) Sources(list *argoapps.List, width int) *report.Report {
 		r.Summary = "-o wide shows where each app runs, and which file takes its edits."
 	}
 	r.Add(table)
-	listsAssumed := v.Wide || len(list.Items) == 0
-	switch {
-	case len(list.Assumed) == 0:
-	case listsAssumed:
-		assumed := v.narrowSources(v.SourceTable(list.Assumed), width)
+	listed := list.Assumed
+	if !v.Wide && len(list.Items) > 0 {
+		listed = group.Where(listed, argoapps.Listed.HasAssumedParent)
+	}
+	if len(listed) > 0 {
+		assumed := v.narrowSources(v.SourceTable(listed), width)
 		assumed.Title = "ASSUMED APPS, WITHOUT AN APPLICATION IN GIT"
 		r.Add(assumed)
-	default:
-		r.Outcome = AssumedApps(len(list.Assumed), "-o wide")
+	}
+	if rest := len(list.Assumed) - len(listed); rest > 0 {
+		r.Outcome = AssumedApps(rest, "-o wide")
 	}
 	all := slices.Concat(list.Items, list.Assumed)
 	r.Add(v.sourceProblems(all))
+	unparsed := report.Group{Title: "NOT READ"}
+	for _, file := range list.Unparsed {
+		unparsed.Items = append(unparsed.Items, file+": "+graph.UnparsedCause+"; "+graph.UnparsedAdvice)
+	}
+	r.Add(unparsed)
 	r.Next = []finding.Advice{finding.Command("kubectl apl get --workloads")}
 	if slices.ContainsFunc(all, func(a argoapps.Listed) bool { return a.HasValues }) {
 		r.Next = []finding.Advice{finding.Command("kubectl apl values APP --search TEXT")}

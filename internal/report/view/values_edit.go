@@ -51,7 +51,7 @@ func (v View) Edits(edits *appedit.Edits) *report.Report {
 	}
 	r.Add(report.Group{Findings: found.notes}, replacedByHand(effect.Apps))
 	r.Add(stepsAfterPush(effect.Apps)...)
-	r.Add(v.assumed(group.Where(rest, func(a result.App) bool { return !a.IsBystander })))
+	r.Add(v.assumed(group.Where(rest, func(a result.App) bool { return a.Reach == result.Reached })))
 	if v.Wide && !edits.Refused() {
 		r.Add(report.Group{Title: "THE SAME EDIT BY ITS KEYS", Commands: wanted.Commands})
 	}
@@ -69,7 +69,7 @@ func (v View) Edits(edits *appedit.Edits) *report.Report {
 
 // bystanders counts the apps that could not be rendered, and that are not known to read an edited file.
 func (v View) bystanders(apps []result.App) []string {
-	names := appNames(apps, func(a result.App) bool { return a.IsBystander && a.Reason != "" })
+	names := appNames(apps, func(a result.App) bool { return a.Reach == result.MayBeReached && a.Reason != "" })
 	if names == nil {
 		return nil
 	}

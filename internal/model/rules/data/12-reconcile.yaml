@@ -188,7 +188,7 @@ rules:
   cause: >-
     Before a command changes an app, it renders the app as it was and as it will be. A chart was not available at the
     revision that the app needs, or the controller ran out of time. So nothing tells whether the sync fails, or deletes data.
-    An app that renders neither before nor after the change is unchecked too, also if it is only assumed.
+    An app that renders neither before nor after the change is unchecked too, unless other apps render each changed file that it reads.
 
 
     `reconcile`, `collect` and the controller hold such an app if it has overrides, and report an error. The controller tries again.

@@ -37,7 +37,8 @@ rules:
   cause: >-
     In `validate`, outside App Platform: the app needs a plugin, a generator that asks a server, or a feature that is not
     supported. With `--skip-charts`, so does an app whose chart is not available. It is not counted among the checked apps.
-    With `--staged` or `--changed-since`, a changed file that no app reads gets this warning too.
+    With `--staged` or `--changed-since`, a changed file that no app reads gets this warning too. So does a file that looks like
+    an Application or an ApplicationSet, but has a template action where YAML allows none.
   fix: Follow the reason. To silence an app that only Argo CD can render, set the rule to `off` in `.apl.yaml`.
   example: |-
     kubectl apl validate -f clusters.yaml
