@@ -64,6 +64,9 @@ func (k *kustomizeSource) render(ctx context.Context, options Options) ([]chart.
 	if err != nil {
 		return nil, err
 	}
+	if options.OmitsCRDs {
+		k.omitCRDs(snapshot.Files)
+	}
 	objects, err := k.build(ctx, snapshot)
 	if errors.Is(err, errors.ErrUnsupported) {
 		return nil, Unsupported("%s: %s", k.file, err)
@@ -94,6 +97,21 @@ func (k *kustomizeSource) withGenerated(ctx context.Context, options Options) (k
 		snapshot.Files[name] = text
 	}
 	return snapshot, nil
+}
+
+// omitCRDs removes the CRDs from those files of a snapshot that are resources, or the output of a chart.
+func (k *kustomizeSource) omitCRDs(files map[string][]byte) {
+	names := slices.Collect(maps.Keys(k.generated))
+	for _, folder := range k.folders {
+		for _, entry := range folder.Resources {
+			names = append(names, path.Join(folder.path(), entry))
+		}
+	}
+	for _, name := range names {
+		if text, isFile := files[name]; isFile {
+			files[name] = WithoutCRDs(text)
+		}
+	}
 }
 
 // loadKustomize reads all that the kustomization of the source refers to. It builds nothing.

@@ -372,29 +372,35 @@ func TestKustomizePlainSecrets(t *testing.T) {
 		addsEntry = `patch: '- {op: add, path: /stringData/c, value: d}'`
 		merging   = "{apiVersion: v1, kind: Secret, metadata: {name: s}, stringData: {c: d}}"
 		deleting  = "{$patch: delete, apiVersion: v1, kind: Secret, metadata: {name: s}}\n"
+		other     = "{apiVersion: v1, kind: ConfigMap, metadata: {name: c}}\n"
 	)
 	for name, tc := range map[string]struct {
 		options, entries, file string
 		want                   bool
 	}{
-		"a manifest":                 {want: true},
-		"a patch of another kind":    {entries: "patches: [{target: {kind: ConfigMap}, " + addsEntry + "}]", want: true},
-		"a patch that deletes it":    {entries: "patches: [{target: {kind: Secret}, path: f.yaml}]", file: deleting, want: true},
-		"a deletion and a change":    {entries: "patches: [{path: f.yaml}]", file: deleting + "---\n" + merging},
-		"a patch with a target":      {entries: "patches: [{target: {kind: Secret}, " + addsEntry + "}]"},
-		"a target without a kind":    {entries: "patches: [{target: {name: s}, " + addsEntry + "}]"},
-		"a pattern for the kind":     {entries: "patches: [{target: {kind: Sec.*}, " + addsEntry + "}]"},
-		"a patch in a file":          {entries: "patches: [{path: f.yaml}]", file: merging},
-		"an old patch in a file":     {entries: "patchesStrategicMerge: [f.yaml]", file: merging},
-		"an old inline patch":        {entries: "patchesStrategicMerge: ['" + merging + "']"},
-		"an old JSON patch":          {entries: "patchesJson6902: [{target: {version: v1, kind: Secret, name: s}, " + addsEntry + "}]"},
-		"a patch of the kind":        {entries: "patches: [{target: {kind: ConfigMap}, patch: '- {op: replace, path: /kind, value: Secret}'}]"},
-		"a patch in the Application": {options: "patches: [{target: {kind: Secret}, " + addsEntry + "}]"},
-		"a Secret in another object": {entries: "- f.yaml", file: holder},
-		"a generator":                {entries: "secretGenerator: [{name: g}]"},
-		"a replacement":              {entries: "replacements: [{source: {kind: ConfigMap}, targets: [{select: {name: s}, fieldPaths: [stringData.a]}]}]"},
-		"a transformer":              {entries: "transformers: [f.yaml]", file: "{apiVersion: builtin, kind: LabelTransformer, metadata: {name: t}}"},
-		"labels for other fields":    {entries: "labels: [{pairs: {c: d}, fields: [{path: stringData}]}]"},
+		"a manifest":                      {want: true},
+		"a patch of another kind":         {entries: "patches: [{target: {kind: ConfigMap}, " + addsEntry + "}]", want: true},
+		"a patch that deletes it":         {entries: "patches: [{target: {kind: Secret}, path: f.yaml}]", file: deleting, want: true},
+		"a deletion and a change":         {entries: "patches: [{path: f.yaml}]", file: deleting + "---\n" + merging},
+		"a deletion beside another patch": {entries: "patches: [{path: f.yaml}]", file: other + "---\n" + deleting, want: true},
+		"a CRD that mentions the kind":    {entries: "- f.yaml", file: crdAboutSecrets, want: true},
+		"a holder after such a CRD":       {entries: "- f.yaml", file: crdAboutSecrets + "---\n" + holder},
+		"a configuration of names":        {entries: "configurations: [f.yaml]", file: "namespace: [{kind: Secret, path: metadata/namespace}]", want: true},
+		"a configuration of entries":      {entries: "configurations: [f.yaml]", file: "commonLabels: [{path: stringData}]"},
+		"a patch with a target":           {entries: "patches: [{target: {kind: Secret}, " + addsEntry + "}]"},
+		"a target without a kind":         {entries: "patches: [{target: {name: s}, " + addsEntry + "}]"},
+		"a pattern for the kind":          {entries: "patches: [{target: {kind: Sec.*}, " + addsEntry + "}]"},
+		"a patch in a file":               {entries: "patches: [{path: f.yaml}]", file: merging},
+		"an old patch in a file":          {entries: "patchesStrategicMerge: [f.yaml]", file: merging},
+		"an old inline patch":             {entries: "patchesStrategicMerge: ['" + merging + "']"},
+		"an old JSON patch":               {entries: "patchesJson6902: [{target: {version: v1, kind: Secret, name: s}, " + addsEntry + "}]"},
+		"a patch of the kind":             {entries: "patches: [{target: {kind: ConfigMap}, patch: '- {op: replace, path: /kind, value: Secret}'}]"},
+		"a patch in the Application":      {options: "patches: [{target: {kind: Secret}, " + addsEntry + "}]"},
+		"a Secret in another object":      {entries: "- f.yaml", file: holder},
+		"a generator":                     {entries: "secretGenerator: [{name: g}]"},
+		"a replacement":                   {entries: "replacements: [{source: {kind: ConfigMap}, targets: [{select: {name: s}, fieldPaths: [stringData.a]}]}]"},
+		"a transformer":                   {entries: "transformers: [f.yaml]", file: "{apiVersion: builtin, kind: LabelTransformer, metadata: {name: t}}"},
+		"labels for other fields":         {entries: "labels: [{pairs: {c: d}, fields: [{path: stringData}]}]"},
 	} {
 		inFolder := files{"web/s.yaml": secret, "web/f.yaml": tc.file}
 		source, _, _ := kustomized(tc.options, "resources:\n- s.yaml\n"+tc.entries, inFolder).load(t)

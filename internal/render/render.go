@@ -182,6 +182,8 @@ type Options struct {
 	Engine helmengine.Options
 	// Rewrite changes each file that is generated for Kustomize, such as the output of a chart. It may be nil.
 	Rewrite func([]byte) []byte
+	// OmitsCRDs builds a kustomization without the CRDs of its manifests and charts. The build fails if a patch needs one of them.
+	OmitsCRDs bool
 }
 
 // Render returns the documents of the source. An error that wraps neither ErrUnsupported nor ErrUnavailable means that

@@ -4,12 +4,10 @@ import (
 	"context"
 	"iter"
 	"slices"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"text/template"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
@@ -17,7 +15,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/random"
-	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // Input is a source of an Application, with what it has read.
@@ -63,17 +60,14 @@ func (in *Input) ObjectsReusing(ctx context.Context, known []manifest.Text, pars
 	return first.output.Texts, first.failed
 }
 
-// ObjectsWithoutChartCRDs builds a kustomization without the CRDs of its charts, which are often most of its text. It
-// reports false for another source, for one that has been rendered whole, and if the build fails.
-func (in *Input) ObjectsWithoutChartCRDs(ctx context.Context) ([]manifest.Text, bool) {
-	if in.Tool != render.ToolKustomize || len(in.Charts) == 0 || in.first.isDone.Load() {
+// ObjectsWithoutCRDs builds a kustomization without its CRDs, which are often most of its text. It reports false for another
+// source, for one that has been rendered whole, and if the build fails.
+func (in *Input) ObjectsWithoutCRDs(ctx context.Context) ([]manifest.Text, bool) {
+	if in.Tool != render.ToolKustomize || in.first.isDone.Load() {
 		return nil, false
 	}
-	withoutCRDs := func(output []byte) []byte {
-		return []byte(strings.Join(slices.DeleteFunc(yamltext.Split(string(output)), syncrisk.OnlyCRDs), "\n---\n"))
-	}
 	side, err := random.Pinned(ctx, func(ctx context.Context, functions template.FuncMap) ([]manifest.Text, error) {
-		return in.renderApplied(ctx, render.Options{Engine: helmengine.Options{Functions: functions}, Rewrite: withoutCRDs})
+		return in.renderApplied(ctx, render.Options{Engine: helmengine.Options{Functions: functions}, OmitsCRDs: true})
 	})
 	return side.Texts, err == nil
 }

@@ -196,5 +196,5 @@ func (p *probe) writtenFiles() []render.File {
 
 // secretsIn returns the entries of the Secrets in a file that is a manifest without rendering.
 func secretsIn(file render.File) []string {
-	return marker.Data([]manifest.Text{{Source: file.Name, Content: string(file.Text)}})
+	return marker.Data([]manifest.Text{{Source: file.Name, Content: string(render.WithoutCRDs(file.Text))}})
 }

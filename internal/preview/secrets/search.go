@@ -58,7 +58,7 @@ func (s Search) Run(ctx context.Context, apps []*rendered.Comparison, effects []
 	_ = concurrent.Each(ctx, subjects, func(_ int, c *subject) { c.search(ctx, shown) })
 	manifests, suspects := findSuspects(others, shown)
 	_ = concurrent.Each(ctx, suspects, func(_ int, p *probe) {
-		if texts, isBuilt := p.in.ObjectsWithoutChartCRDs(ctx); isBuilt { // Of a kustomization, only the Secrets count.
+		if texts, isBuilt := p.in.ObjectsWithoutCRDs(ctx); isBuilt { // Of a kustomization, only the Secrets count.
 			p.data = marker.Data(texts)
 			return
 		}
