@@ -143,11 +143,21 @@ func TestTargetPorts(t *testing.T) {
 func TestSecondAppForAnObject(t *testing.T) {
 	common := previewtest.Join(plainApp(), files{"blog.yaml": previewtest.App("blog", "path: blog"), "blog/all.yaml": previewtest.ConfigMap("settings", "1")})
 	adding := func(size string) files { return files{"web/settings.yaml": previewtest.ConfigMap("settings", size)} }
+	chartElsewhere := func(metadata string) files {
+		application := strings.Replace(previewtest.App("blog", "path: chart"), "namespace: shop", "namespace: blog", 1)
+		return previewtest.Join(previewtest.Chart("chart", "{}", "{apiVersion: v1, kind: ConfigMap, metadata: "+metadata+"}"), files{"blog.yaml": application})
+	}
 	runHarmCases(t, common, map[string]harmCase{
 		"other content":    {change: adding("2"), want: "object-conflict"},
 		"the same content": {change: adding("1")},
 		"it moves":         {change: previewtest.Join(adding("2"), files{"blog/all.yaml": previewtest.ConfigMap("other", "1")})},
 		"both had it":      {base: adding("2"), change: adding("3"), want: "object-shared"},
+		"a chart of another namespace has it": {
+			base: previewtest.Join(adding("2"), chartElsewhere("{name: settings, namespace: shop}")), change: adding("3"), want: "object-shared",
+		},
+		"that chart has it in its own namespace": {
+			base: previewtest.Join(adding("2"), chartElsewhere("{name: settings, labels: {for: shop}}")), change: adding("3"),
+		},
 	})
 }
 

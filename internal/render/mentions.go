@@ -5,6 +5,7 @@ import (
 	"io/fs"
 	"maps"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -16,12 +17,39 @@ const maxSearched = 256 << 10
 
 // Mentions reports whether the options or the files of a source have a word, without rendering it. A template can also
 // put a name together, and a packed subchart is not searched.
-func (l *Loader) Mentions(s *Source, word string) bool {
-	inText := func(text []byte) bool { return hasWord(text, word) }
+func (l *Loader) Mentions(s *Source, word string) bool { return l.search(s, query{word: word}) }
+
+// MentionsName is like Mentions, but counts neither a comment nor a part of a longer name. For example, the API group
+// cert-manager.io does not mention the namespace cert-manager.
+func (l *Loader) MentionsName(s *Source, name string) bool {
+	return l.search(s, query{word: name, isWholeName: true})
+}
+
+// query is what the files of a source are searched for.
+type query struct {
+	word        string
+	isWholeName bool
+}
+
+// chartQuery is a query for the chart with a key.
+type chartQuery struct {
+	chart string
+	query
+}
+
+func (q query) matches(text []byte) bool {
+	if q.isWholeName {
+		return hasName(text, q.word)
+	}
+	return hasWord(text, q.word)
+}
+
+func (l *Loader) search(s *Source, q query) bool {
+	inText := q.matches
 	inFile := func(f File) bool { return inText(f.Text) }
 	inChart := func(c Chart) bool {
-		text := l.chartTexts.Get(c.Key, func() []byte { return searchedText(c) })
-		return l.mentioned.Get([2]string{c.Key, word}, func() bool { return inText(text) })
+		texts := l.chartTexts.Get(c.Key, func() [][]byte { return searchedTexts(c) })
+		return l.mentioned.Get(chartQuery{c.Key, q}, func() bool { return slices.ContainsFunc(texts, inText) })
 	}
 	if s.Err != nil {
 		return false
@@ -55,18 +83,61 @@ func hasWord(text []byte, word string) bool {
 	}
 }
 
-// searchedText returns the templates and the default values of a chart.
-func searchedText(c Chart) (all []byte) {
+// hasName reports whether a text has a name that is no part of a longer DNS name, on a line that is no comment. A comment with a
+// template's action counts, since the action runs.
+func hasName(text []byte, name string) bool {
+	if !hasWord(text, name) { // That is much faster, and rules out most texts.
+		return false
+	}
+	for line := range bytes.Lines(text) {
+		isComment := bytes.HasPrefix(bytes.TrimSpace(line), []byte("#")) && !bytes.Contains(line, []byte("{{"))
+		if !isComment && lineHasName(line, name) {
+			return true
+		}
+	}
+	return false
+}
+
+// restOfName matches the text after a word if the word is only the start of a DNS name.
+var restOfName = regexp.MustCompile(`^[-.]?[\pL\d]`)
+
+func lineHasName(line []byte, name string) bool {
+	for {
+		before, after, found := bytes.Cut(line, []byte(name))
+		isSuffix := bytes.HasSuffix(before, []byte("-")) || bytes.HasSuffix(before, []byte("."))
+		isPart := isSuffix || restOfName.Match(after)
+		if !found || name == "" || !isPart {
+			return found
+		}
+		line = after
+	}
+}
+
+// searchedTexts returns the templates and the default values of a chart. The caller must not modify them.
+func searchedTexts(c Chart) (texts [][]byte) {
 	for _, folder := range c.Folders {
 		_ = fs.WalkDir(c.Files, folder, func(name string, _ fs.DirEntry, _ error) error { // It never fails.
 			if !strings.Contains("/"+name, "/templates/") && path.Base(name) != DefaultsFile {
 				return nil
 			}
-			if text, _ := fs.ReadFile(c.Files, name); len(text) < maxSearched { // A folder has no text.
-				all = append(all, text...)
+			if text, _ := peekFile(c.Files, name); len(text) < maxSearched { // A folder has no text.
+				texts = append(texts, text)
 			}
 			return nil
 		})
 	}
-	return all
+	return texts
+}
+
+// peeker is a file system that keeps its files in memory. Peek returns a file without copying it, or nil if it cannot.
+type peeker interface{ Peek(name string) []byte }
+
+// peekFile is like fs.ReadFile, but the caller must not modify the result.
+func peekFile(files fs.FS, name string) ([]byte, error) {
+	if inMemory, canPeek := files.(peeker); canPeek {
+		if text := inMemory.Peek(name); text != nil {
+			return text, nil
+		}
+	}
+	return fs.ReadFile(files, name)
 }

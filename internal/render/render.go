@@ -98,9 +98,9 @@ type Loader struct {
 
 	summaries    concurrent.Cache[string, summary]      // by the key of a chart
 	packages     concurrent.Cache[string, summary]      // by a digest
-	chartTexts   concurrent.Cache[string, []byte]       // what Mentions searches of each chart
+	chartTexts   concurrent.Cache[string, [][]byte]     // what Mentions searches of each chart
 	chartFiles   concurrent.Cache[string, chartFiles]   // by the key of a chart
-	mentioned    concurrent.Cache[[2]string, bool]      // by the key of a chart and a word
+	mentioned    concurrent.Cache[chartQuery, bool]     // by the key of a chart and a word
 	newFunctions concurrent.Cache[string, bool]         // by the key of a chart, whether it mentions a function of Helm 4
 	definitions  concurrent.Cache[string, dryrun.Kinds] // by the key of a chart that has to be loaded for them
 }

@@ -32,9 +32,12 @@ func (s *summary) add(other summary) {
 	s.Definitions.Merge(other.Definitions)
 }
 
+// isProse reports whether a file of a chart is written for people, as its README is.
+func isProse(name string) bool { return path.Ext(name) == ".md" }
+
 // addFile adds any file but a package.
 func (s *summary) addFile(name string, text []byte) {
-	if path.Ext(name) == ".md" {
+	if isProse(name) {
 		return
 	}
 	s.Words = s.Words.with(wordsOfChartFile(name, text))
@@ -82,7 +85,10 @@ func (l *Loader) summaryOfFiles(c Chart) summary {
 }
 
 func (l *Loader) summarizeFile(s *summary, files fs.FS, name string) {
-	switch text, err := fs.ReadFile(files, name); {
+	if isProse(name) {
+		return
+	}
+	switch text, err := peekFile(files, name); {
 	case err != nil:
 		s.Words.Unsearched = true
 	case path.Ext(name) == ".tgz":

@@ -32,6 +32,8 @@ type index struct {
 	mentioned concurrent.Cache[mention, bool]
 	inFiles   concurrent.Cache[sideWord, []string]
 	appliers  concurrent.Cache[destination, appliers]
+	// namedNamespaces caches the searches of mayDeployTo.
+	namedNamespaces concurrent.Cache[mention, bool]
 	// addedCustom caches the results of addedResources.
 	addedCustom concurrent.Cache[*graph.Pair, []references.Maker]
 
@@ -121,13 +123,17 @@ func (x *index) added(p *graph.Pair) (objects []manifest.Object) {
 func (x *index) mentions(p *graph.Pair, words ...string) bool {
 	return !slices.ContainsFunc(words, func(word string) bool {
 		return !x.mentioned.Get(mention{p, word}, func() bool {
-			inputs := p.After.AllInputs()
-			if !p.SameInput() {
-				inputs = slices.Concat(inputs, p.Before.AllInputs())
-			}
-			return slices.ContainsFunc(inputs, func(in *graph.Input) bool { return x.Apps.Loader.Mentions(in.Source, word) })
+			return slices.ContainsFunc(inputsOf(p), func(in *graph.Input) bool { return x.Apps.Loader.Mentions(in.Source, word) })
 		})
 	})
+}
+
+// inputsOf returns the sources of an app, and also those of its base if they differ.
+func inputsOf(p *graph.Pair) []*graph.Input {
+	if p.SameInput() {
+		return p.After.AllInputs()
+	}
+	return slices.Concat(p.After.AllInputs(), p.Before.AllInputs())
 }
 
 // mayHave reports whether an app is worth rendering in search of something with this namespace and name.

@@ -3,12 +3,14 @@ package relations
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/environment"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
@@ -27,14 +29,55 @@ func (x *index) sharedObjects(ctx context.Context, p *graph.Pair) (problems []Pr
 	}
 	for _, other := range x.possibleAppliers(ctx, p, edits) {
 		for _, e := range edits {
-			// A change of one app does not render all apps of its namespace.
-			isWorthRender := e.Change == manifest.Added || x.synced[other] != nil || x.mentions(other, e.ID.Name)
-			if isWorthRender && x.mayHave(other, e.ID.Namespace, e.ID.Name) {
+			if x.mayApply(ctx, other, e) {
 				problems = append(problems, x.sharedWith(ctx, p, other, e)...)
 			}
 		}
 	}
 	return problems
+}
+
+// mayApply reports whether the objects of another app are worth parsing in search of an edited object.
+func (x *index) mayApply(ctx context.Context, other *graph.Pair, e syncrisk.Edit) bool {
+	if x.synced[other] != nil {
+		return true
+	}
+	isAdded := e.Change == manifest.Added
+	if !isAdded && !x.mentions(other, e.ID.Name) { // A change of one app does not render all apps of its namespace.
+		return false
+	}
+	if !x.mayHave(other, e.ID.Namespace, e.ID.Name) || !x.mayDeployTo(other, e.ID.Namespace) {
+		return false
+	}
+	// A change can add thousands of objects, and then parsing the other app once is faster than searching its text for each.
+	return isAdded || x.rendersWords(ctx, other, e.ID.Kind, e.ID.Name)
+}
+
+// mayDeployTo reports whether an app can put an object into a namespace, which is "" for a cluster-scoped object. Any namespace
+// but its destination has to be named in its files.
+func (x *index) mayDeployTo(p *graph.Pair, namespace string) bool {
+	if namespace == "" || kubefields.NestedString(p.Node().Destination(), "namespace") == namespace {
+		return true
+	}
+	return x.namedNamespaces.Get(mention{p, namespace}, func() bool {
+		return slices.ContainsFunc(inputsOf(p), func(in *graph.Input) bool { return x.Apps.Loader.MentionsName(in.Source, namespace) })
+	})
+}
+
+// rendersWords reports whether a document of an app has a kind and a name in its text, on either side.
+func (x *index) rendersWords(ctx context.Context, p *graph.Pair, kind, name string) bool {
+	hasWords := func(text manifest.Text) bool {
+		return strings.Contains(text.Content, name) && strings.Contains(text.Content, kind)
+	}
+	for _, n := range []*graph.Node{x.node(p, x.Apps.Work), x.node(p, x.Apps.Base)} {
+		if n.Destination() == nil {
+			continue
+		}
+		if texts, _ := n.Objects(ctx); slices.ContainsFunc(texts, hasWords) { // objectsOf decides what an error means.
+			return true
+		}
+	}
+	return false
 }
 
 // destination is one cluster of one Argo CD.
