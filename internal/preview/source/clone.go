@@ -26,7 +26,7 @@ var commitID = regexp.MustCompile(`^[0-9a-fA-F]{7,64}$`)
 type clone struct {
 	git     gitcmd.Git
 	blobs   *gitcmd.Blobs
-	work    *os.Root // the work tree; nil for other repos
+	work    *os.Root // the work tree of this repo or of --charts; nil for other repos
 	remotes []string
 	names   sync.Map // the repoIDs of this repo
 	refs    func() map[string]bool

@@ -170,7 +170,14 @@ func (r *Repo) openOthers(ctx context.Context) error {
 		return ctx.Err() // a plain folder
 	}
 	r.charts, err = openClone(ctx, git)
-	return err
+	if err != nil {
+		return err
+	}
+	if prefix != "" {
+		dir += "/.." // filepath.Join would not follow a link.
+	}
+	r.charts.work, _ = os.OpenRoot(dir) // Without a work tree, git reads each file.
+	return nil
 }
 
 func sameFolder(a, b string) bool {

@@ -114,8 +114,10 @@ func (c *clone) checkedOut(name string) []byte {
 
 // blobID returns git's ID of a file in a SHA-1 repo.
 func blobID(data []byte) string {
-	sum := sha1.Sum(append(fmt.Appendf(nil, "blob %d\x00", len(data)), data...))
-	return hex.EncodeToString(sum[:])
+	sum := sha1.New()
+	fmt.Fprintf(sum, "blob %d\x00", len(data))
+	sum.Write(data)
+	return hex.EncodeToString(sum.Sum(nil))
 }
 
 // quote quotes a path as git does.
