@@ -168,24 +168,8 @@ func countFields(wants []keysearch.Want) (count int) {
 // Find searches for the edits that give each object all its wanted fields. With eachField, it keeps those of an object that
 // misses others. It fails only with the context. Call CheckSize first.
 func (a App) Find(ctx context.Context, wants []keysearch.Want, eachField bool) (Result, error) {
-	var result Result
-	current, rest := a.start(wants).reachTogether(ctx)
-	for _, want := range rest {
-		next, missed := current, len(result.Misses)
-		for _, change := range stepsOf(want) {
-			var miss *Miss
-			next, miss = next.reach(ctx, want, change)
-			if miss != nil {
-				result.Misses = append(result.Misses, *miss)
-			}
-		}
-		if eachField || len(result.Misses) == missed {
-			current = next
-		}
-	}
-	result.Edited = current.edited
-	result.Copied = current.copied
-	result.Sources = current.sources
+	current, misses := a.start(wants).reachAll(ctx, wants, eachField)
+	result := Result{Edited: current.edited, Misses: misses, Copied: current.copied, Sources: current.sources}
 	differences, _ := manifest.Compare(a.Objects, current.objects) // The preview reports a document that is no object.
 	for _, d := range differences {
 		isWanted := slices.ContainsFunc(wants, func(w keysearch.Want) bool { return w.ID == d.Object })
@@ -194,6 +178,36 @@ func (a App) Find(ctx context.Context, wants []keysearch.Want, eachField bool) (
 		}
 	}
 	return result, ctx.Err()
+}
+
+// reachAll returns the state with the fields of some objects, and the fields that it lacks.
+func (s state) reachAll(ctx context.Context, wants []keysearch.Want, eachField bool) (_ state, misses []Miss) {
+	together := s.reachTogether(ctx, guessesOf(wants))
+	current := together
+	var complete []keysearch.Want
+	hasPartialObject := false
+	for _, want := range wants {
+		next, missed := current, len(misses)
+		for _, change := range stepsOf(want) {
+			var miss *Miss
+			next, miss = next.reach(ctx, want, change)
+			if miss != nil {
+				misses = append(misses, *miss)
+			}
+		}
+		if eachField || len(misses) == missed {
+			current = next
+			complete = append(complete, want)
+		} else if !values.Equal(together.object(want.ID).Tree, s.object(want.ID).Tree) {
+			hasPartialObject = true
+		}
+	}
+	if !hasPartialObject {
+		return current, misses
+	}
+	// An object that misses a field must not keep the fields that were reached together, so the search starts again without it.
+	current, further := s.reachAll(ctx, complete, eachField)
+	return current, append(misses, further...)
 }
 
 // try makes the edits of a candidate, and renders the result.

@@ -15,6 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/search/linesearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // twoContainers is a workload whose containers have two tags of one image.
@@ -319,17 +320,29 @@ func TestFieldsAreProvedTogether(t *testing.T) {
 		all += "---\n" + strings.NewReplacer("name: web", fmt.Sprintf("name: web-%c", 'a'+i), "shop:1", fmt.Sprintf("shop-%d:1", i/2)).Replace(web)
 	}
 	oneIsPatched := "patches:\n- patch: |-\n" + indented(strings.Replace(patch, "web", "web-a", 1), 4)
+	allArePatched := "patches:\n"
+	for i := range workloads {
+		allArePatched += "- patch: |-\n" + indented(strings.Replace(patch, "web", fmt.Sprintf("web-%c", 'a'+i), 1), 4)
+	}
 	for name, tc := range map[string]struct {
 		lines, field string
+		// hasNamesakes makes the name of the first object a part of all other names.
+		hasNamesakes bool
 		base         linesearch.Access
 		renders      int
 	}{
-		"in manifests":          {field: image, renders: 1},
-		"in entries":            {field: image, base: linesearch.Shared, renders: 1},
-		"in new patches":        {field: memory, base: linesearch.Shared, renders: 1},
-		"with one hidden value": {lines: oneIsPatched, field: memory, renders: 4},
+		"in manifests":           {field: image, renders: 1},
+		"in entries":             {field: image, base: linesearch.Shared, renders: 1},
+		"in new patches":         {field: memory, base: linesearch.Shared, renders: 1},
+		"with names in names":    {field: memory, hasNamesakes: true, base: linesearch.Shared, renders: 1},
+		"with all values hidden": {lines: allArePatched, field: memory, renders: 2},
+		"with one hidden value":  {lines: oneIsPatched, field: memory, renders: 4},
 	} {
-		a, _ := appOf(t, tc.lines, files{base: all}, "Deployment", "\n")
+		manifests := all
+		if tc.hasNamesakes {
+			manifests = strings.Replace(all, "web-a", "web", 1)
+		}
+		a, _ := appOf(t, tc.lines, files{base: manifests}, "Deployment", "\n")
 		a.Access = func(file string) linesearch.Access { return min(sharedBase(file), tc.base) }
 		var wants []keysearch.Want
 		for _, o := range fixture.Must(manifest.Objects(a.Objects)) {
@@ -351,4 +364,23 @@ func TestFieldsAreProvedTogether(t *testing.T) {
 		}
 		fixture.Same(t, name+": the files", together.Edited, singly)
 	}
+}
+
+func TestAnObjectThatMissesAFieldKeepsNoneOfTheJointEdits(t *testing.T) {
+	all := ""
+	for i := range 8 {
+		all += "---\n" + strings.Replace(web, "name: web", fmt.Sprintf("name: web-%c", 'a'+i), 1)
+	}
+	a, _ := appOf(t, "namespace: prod\n", files{base: all}, "Deployment", "\n")
+	a.Access = func(file string) linesearch.Access {
+		return map[string]linesearch.Access{overlay: linesearch.Closed}[file]
+	}
+	var wants []keysearch.Want
+	for _, o := range fixture.Must(manifest.Objects(a.Objects)) {
+		wants = append(wants, wantWith(o, memory, "2Gi"))
+	}
+	wants[0].After = values.With(wants[0].After, values.PathOf("metadata", "namespace"), "other")
+	result := fixture.Must(a.Find(t.Context(), wants, false))
+	fixture.Same(t, "the misses", len(result.Misses), 1)
+	fixture.Same(t, "the changed limits", strings.Count(string(result.Edited[base]), "2Gi"), len(wants)-1)
 }
