@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"cmp"
 	"maps"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // With returns a copy of the tree in which the given files have the given content. A file takes the place of a link of
@@ -19,6 +21,7 @@ func (t *Tree) With(files map[string][]byte) *Tree {
 	for name, data := range files {
 		old, exists := t.file(name)
 		hasSamePaths = hasSamePaths && exists && old.kind != submodule
+		data = t.asStored(name, data)
 		replaced[name] = entry{id: blobID(data)}
 		contents[name] = bytes.Clone(data)
 	}
@@ -36,6 +39,18 @@ func (t *Tree) With(files map[string][]byte) *Tree {
 	overlaid := newTree(entries, read)
 	overlaid.note = t.note
 	return overlaid
+}
+
+// asStored returns a new text of a file with LF, if git stores the file with LF. The text then has CRLF from a checkout with
+// core.autocrlf, and Argo CD will not see those line endings.
+func (t *Tree) asStored(name string, data []byte) []byte {
+	if !bytes.Contains(data, []byte("\r\n")) {
+		return data
+	}
+	if stored := t.Peek(name); bytes.Contains(stored, []byte("\n")) && !bytes.Contains(stored, []byte("\r\n")) {
+		return yamltext.LF(data)
+	}
+	return data
 }
 
 // With returns a side that is like s, but in which the given files have the given content.

@@ -55,3 +55,16 @@ func TestWithTwice(t *testing.T) {
 		}
 	}
 }
+
+func TestWithKeepsTheStoredLineEndings(t *testing.T) {
+	for name, tc := range map[string]struct{ stored, want string }{
+		"git has converted the checkout": {stored: "old\n", want: "new\n"},
+		"git stores CRLF":                {stored: "old\r\n", want: "new\r\n"},
+	} {
+		tree := newTree(map[string]entry{"file": {}}, func(string, entry) ([]byte, error) { return []byte(tc.stored), nil })
+		got := tree.With(map[string][]byte{"file": []byte("new\r\n")}).Peek("file")
+		if diff := cmp.Diff(tc.want, string(got)); diff != "" {
+			t.Errorf("%s: %s", name, diff)
+		}
+	}
+}

@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
 )
 
 // candidatesFor returns the edits that may make a change of an object where the field is set, the likeliest first. The wanted
@@ -27,7 +28,8 @@ func (s state) candidatesFor(o manifest.Object, c treediff.Change, wanted map[st
 	return slices.Concat(s.wholeFiles(o, c), s.byValue(o, c))
 }
 
-// wholeFiles returns a candidate for each file of a configMapGenerator that has exactly the old text of a ConfigMap's entry.
+// wholeFiles returns a candidate for each file of a configMapGenerator that has the old text of a ConfigMap's entry. Git can have
+// checked the file out with other line endings.
 func (s state) wholeFiles(o manifest.Object, c treediff.Change) (candidates []candidate) {
 	old, wasText := c.Before.(string)
 	_, isText := c.After.(string)
@@ -42,7 +44,7 @@ func (s state) wholeFiles(o manifest.Object, c treediff.Change) (candidates []ca
 					key, name = path.Base(key), key
 				}
 				file := path.Join(path.Dir(d.file), name)
-				if text := s.text(file); text != nil && string(text) == old && key == c.Path[len(c.Path)-1].Key {
+				if text := s.text(file); text != nil && yamltext.SameText(text, []byte(old)) && key == c.Path[len(c.Path)-1].Key {
 					whole := &document{Document: &values.Document{Values: map[string]any{key: old}}, file: file, isWhole: true}
 					candidates = append(candidates, candidate{places: []place{whole.set(values.PathOf(key), c.After)}})
 				}

@@ -177,7 +177,11 @@ func (p place) describe() Place {
 // write returns the text of the place's file with its edit. The text can have other edits since the place was found.
 func (p place) write(text []byte) ([]byte, error) {
 	if p.isWhole {
-		return fmt.Append(nil, p.edit.Value), nil
+		whole := fmt.Append(nil, p.edit.Value)
+		if isConverted := string(text) != p.value() && bytes.Contains(text, []byte("\r\n")); isConverted { // Git has checked it out with CRLF.
+			whole = bytes.ReplaceAll(yamltext.LF(whole), []byte("\n"), []byte("\r\n"))
+		}
+		return whole, nil
 	}
 	if isVariableFile(p.file) {
 		lines := bytes.SplitAfter(text, []byte("\n"))
