@@ -49,6 +49,20 @@ func emptiedBy(c treediff.Change, after map[string]any) treediff.Path {
 	return nil
 }
 
+// isStoredAlike reports whether a change only adds or removes an empty field that makes no difference to the API server, such as
+// env: []. An edit that removes the last item can leave either form, so the same request would otherwise never be done.
+func isStoredAlike(c treediff.Change, before, after map[string]any) bool {
+	switch {
+	case treediff.IsItem(c.Path):
+		return false
+	case treediff.IsAbsent(c.After):
+		return isHollow(c.Before) && !differsFromMissing(before, c.Path, c.Before)
+	case treediff.IsAbsent(c.Before):
+		return isHollow(c.After) && !differsFromMissing(after, c.Path, c.After)
+	}
+	return false
+}
+
 // isHollow reports whether a value is empty, or is a map that has only such values.
 func isHollow(value any) bool {
 	return !slices.ContainsFunc(values.Leaves(value, nil), func(leaf values.Leaf) bool { return !values.IsEmpty(leaf.Value) })

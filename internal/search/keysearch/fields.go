@@ -39,11 +39,12 @@ func (w Want) Fields() []treediff.Change {
 		return w.Only
 	}
 	before, after := asObject(w.Before), asObject(w.After)
-	changes := withSplitMaps(treediff.ChangesToMake(before, after))
-	if w.IsExact {
-		return withWholeEmptied(changes, before, after)
+	changes := treediff.ChangesToMake(before, after)
+	if !w.IsExact {
+		return withSplitMaps(changes)
 	}
-	return changes
+	changes = slices.DeleteFunc(changes, func(c treediff.Change) bool { return isStoredAlike(c, before, after) })
+	return withWholeEmptied(withSplitMaps(changes), before, after)
 }
 
 // Without returns the wanted object without the changes of some fields.
