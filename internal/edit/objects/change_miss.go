@@ -2,11 +2,13 @@ package objects
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
@@ -27,6 +29,9 @@ func (a *appChange) describeMiss(w wantedObject, miss keysearch.Miss) appedit.Mi
 		missed.Next = a.templateCommand(w, miss.Field)
 	case miss.Switch != nil:
 		missed.Reason, missed.Next = a.describeSwitch(miss)
+	case errors.Is(miss.Err, keysearch.ErrTemplate):
+		missed.Reason = a.shownPath(miss.Key) + " reaches it, but " + miss.Err.Error() + "; change the keys that the template reads, or the template itself"
+		missed.Next = a.command("edit", "--path "+finding.ShellQuote(a.shownPath(itempath.Of(itempath.Key(miss.Key)))))
 	case miss.Key != nil && miss.Err != nil:
 		missed.Reason = a.shownPath(miss.Key) + " reaches it, but " + causeOf(miss.Err)
 	case miss.Key != nil:

@@ -112,6 +112,10 @@ func (s *search) reach(ctx context.Context, p plan, g *goal) plan {
 			break
 		}
 	}
+	if miss.Key == nil && g.valueTemplate != nil {
+		miss.Key = g.valueTemplate.shownKey()
+		miss.Err = ErrTemplate
+	}
 	// A miss with a key already means that the value is not as wanted, so this error would add nothing.
 	if errors.Is(miss.Err, errNotAsWanted) {
 		miss.Err = nil

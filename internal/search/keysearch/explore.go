@@ -27,6 +27,9 @@ func (s *search) explore(ctx context.Context) {
 	s.markRound(ctx, s.open(lacksOption), s.addProbesInOtherShapes)
 	for _, g := range s.goals {
 		g.addUntestedOptions()
+	}
+	s.limitOptionsOfTemplates(ctx)
+	for _, g := range s.goals {
 		g.keepBestOptions()
 	}
 }
@@ -37,6 +40,8 @@ func (s *search) exploreOnTopOf(ctx context.Context, p plan, goals []*goal) {
 	for _, g := range goals {
 		g.probes = nil
 		g.sources = nil
+		g.templates = nil
+		g.valueTemplate = nil
 		g.options = nil
 	}
 	onTop := *s

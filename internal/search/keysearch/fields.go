@@ -29,8 +29,12 @@ type goal struct {
 	read templatereads.Field
 	// sources holds each probe whose marker has arrived.
 	probes, sources []*probe
-	options         []option
-	miss            *Miss
+	// templates holds the probes whose keys have a template that the wanted value would replace. They give no options.
+	// valueTemplate is the one among them that makes the field, or nil.
+	templates     []*probe
+	valueTemplate *probe
+	options       []option
+	miss          *Miss
 }
 
 // Fields returns the fields and items in which the wanted object differs.

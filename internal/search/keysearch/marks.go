@@ -49,6 +49,8 @@ type probe struct {
 	holdsDefaults bool
 	// wasTried is true once a render has had the marker, and hasArrived once the marker has reached this goal.
 	wasTried, hasArrived bool
+	// replacesTemplate is true if the wanted value would take the place of a template in the key.
+	replacesTemplate bool
 	// standsForDefault is true if the key is unset, and the field has the template's default in its place.
 	standsForDefault bool
 }
@@ -143,8 +145,12 @@ func (s *search) addProbes(g *goal, routes []route) (added []*probe) {
 		if !ok {
 			continue
 		}
-		isDuplicate := slices.ContainsFunc(g.probes, func(other *probe) bool { return other.mark == p.mark })
-		if !isDuplicate {
+		hasSameMark := func(other *probe) bool { return other.mark == p.mark }
+		switch {
+		case slices.ContainsFunc(g.probes, hasSameMark), slices.ContainsFunc(g.templates, hasSameMark):
+		case p.replacesTemplate:
+			g.templates = append(g.templates, p)
+		default:
 			g.probes = append(g.probes, p)
 			added = append(added, p)
 			p.sharedBy++
@@ -166,14 +172,16 @@ func (s *search) probeFor(g *goal, r route) (*probe, bool) {
 	if !ok || !s.applies(markerEdit) {
 		return nil, false
 	}
+	losesAction := false
 	if !r.shape.isOfTexts() { // For those shapes, only the marker shows what the wanted edit is.
 		wantedEdit, ok := s.valuesEdit(s.effective, g, r, g.Change)
 		if !ok || !s.applies(wantedEdit) {
 			return nil, false
 		}
+		losesAction = replacesTemplate(s.effective, wantedEdit, g.Change)
 	}
 	_, isList := present.([]any)
-	p := &probe{route: r, mark: s.sharedMark(g, r, markerEdit), goal: g, isInUse: !isEmpty(present)}
+	p := &probe{route: r, mark: s.sharedMark(g, r, markerEdit), goal: g, isInUse: !isEmpty(present), replacesTemplate: losesAction}
 	p.holdsDefaults = isList && p.isInUse && !s.supplies(r.valuesPath)
 	return p, true
 }

@@ -70,7 +70,8 @@ func (g *goal) printedShape(key templatereads.Key, present any) (shape, bool) {
 		return asInObject, true
 	case treediff.IsScalar(g.Before):
 		form, held := g.shareOf(itempath.Key(key.Path), present, true)
-		return form, held != noShare || g.offsetOf(present) != 0
+		isTemplate := treediff.IsScalar(present) && countActions(present) > 0
+		return form, held != noShare || isTemplate || g.offsetOf(present) != 0
 	case treediff.IsItem(g.Path): // The key holds another item, which has to stay.
 		return asInObject, false
 	case treediff.IsScalar(g.After):

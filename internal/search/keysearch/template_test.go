@@ -107,6 +107,34 @@ func TestFindAsksTheTemplate(t *testing.T) {
 			spec: "{{ if gt (int .Values.count) 1 }}{{ fail \"too many\" }}{{ end }}\ncount: {{ .Values.count }}", defaults: "count: 1",
 			changes: "spec.count=0", want: "--set count=0; also thing/b",
 		},
+		"a template in a value stays": {
+			spec: "job: {{ tpl (toYaml .Values.job) . | nindent 4 }}", custom: "{release: v1, job: {image: 'web:{{ .Values.release }}'}}",
+			changes: "spec.job.image=web:v2", want: "--set release=v2; also thing/b",
+		},
+		"a template that is the whole key": {
+			spec: "host: {{ tpl .Values.host . }}", custom: "{zone: eu, host: 'db.{{ .Values.zone }}'}", changes: "spec.host=db.us", want: "--set zone=us; also thing/b",
+		},
+		"a template in a text": {
+			spec: "more: {{ tpl .Values.more . | nindent 2 }}", custom: "release: v1\nmore: |\n  - name: a\n    image: 'web:{{ .Values.release }}'\n",
+			changes: "spec.more[name=a].image=web:v2", want: "--set release=v2; also thing/b",
+		},
+		"a template whose keys cannot give the value": {
+			spec: "host: {{ tpl .Values.host . }}", custom: "host: '{{ .Release.Name }}-db'", changes: "spec.host=other", want: "misses a at host",
+		},
+		"a template whose key also sets another field": {
+			spec: "main: web:{{ .Values.release }}\njob: {{ tpl .Values.job . }}", custom: "{release: v1, job: 'web:{{ .Values.release }}'}",
+			changes: "spec.job=web:v2", want: "misses a at job",
+		},
+		"that field is wanted too": {
+			spec: "main: web:{{ .Values.release }}\njob: {{ tpl .Values.job . }}", custom: "{release: v1, job: 'web:{{ .Values.release }}'}",
+			changes: "spec.job=web:v2 & spec.main=web:v2", want: "--set release=v2; also thing/b",
+		},
+		"a field beside a template": {
+			spec: "job: {{ tpl (toYaml .Values.job) . | nindent 4 }}", custom: "job: {size: 1, name: '{{ .Release.Name }}'}", changes: "spec.job.size=2", want: "--set job.size=2; also thing/b",
+		},
+		"braces that the chart prints as they are": {
+			spec: "alert: {{ quote .Values.alert }}", custom: "alert: '{{ $labels.pod }} is down'", changes: "spec.alert=down", want: "--set alert=down; also thing/b",
+		},
 		"a catch-all gets no copy of a text": {
 			spec: "files:\n  a: |\n    one\n    two\n{{- with .Values.any }}{{ toYaml . | nindent 2 }}{{ end }}", changes: "spec.files.a~two~three", want: "misses a",
 		},
@@ -132,6 +160,18 @@ func TestFindAsksTheTemplate(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestTraceNamesATemplateAfterItsKeys(t *testing.T) {
+	const custom = "release: v1\nmore: |\n  - name: a\n    image: 'web:{{ .Values.release }}'\n"
+	release, objects := small(t, "more: {{ tpl .Values.more . | nindent 2 }}", "", custom)
+	origin := fixture.Must(release.Trace(t.Context(), objects["thing/a"], fixture.Must(itempath.Parse("spec.more[name=a].image"))))
+	var keys []string
+	for _, source := range origin.Sources {
+		fixture.Same(t, "whether "+itempath.String(source.Key)+" is set", source.IsSet, true)
+		keys = append(keys, itempath.String(source.Key))
+	}
+	fixture.Same(t, "the keys", keys, []string{"release", "more"})
 }
 
 // For each scalar of the chart that a key sets alone, Find writes the key that Trace names first.

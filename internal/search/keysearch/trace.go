@@ -84,6 +84,9 @@ func (s *search) sourcesOf(ctx context.Context, g *goal) (sources []Source) {
 		}
 		sources = append(sources, source)
 	}
+	if g.valueTemplate != nil {
+		sources = append(sources, s.templateSource(g))
+	}
 	return sources
 }
 
