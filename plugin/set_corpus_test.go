@@ -257,7 +257,7 @@ func hasConstant(t *testing.T, r *platformRepo, report, text string) bool {
 	return strings.Contains(lines[fixture.Must(strconv.Atoi(place[2]))-1], text)
 }
 
-// The unchanged render of every recorded app is nothing to do.
+// The unchanged render of every recorded app is nothing to do, and apply computes the same digests as render.
 func TestApplyOnARealPlatform(t *testing.T) {
 	r, run := realPlatform(t)
 	folders := fixture.Must(filepath.Glob(r.path("env/values/*/*")))
@@ -273,6 +273,10 @@ func TestApplyOnARealPlatform(t *testing.T) {
 		r.write(t, file, rendered)
 		if out := run(plugin.ExitDone, "apply", "-f", file); !strings.Contains(out, "Nothing to do.") {
 			t.Errorf("%s would change:\n%.2000s", app, out)
+		}
+		r.write(t, file, strings.ReplaceAll(rendered, "\nmetadata:\n", "\nmetadata:\n  uid: a\n")) // This is refused without a search.
+		if _, _, warnings := runMain(t, "apply", "-f", file, "--repo", r.dir, "--charts", r.charts); strings.Contains(warnings, "make your change again") {
+			t.Errorf("the fresh render of %s counts as outdated:\n%.2000s", app, warnings)
 		}
 	}
 }

@@ -11,7 +11,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -32,7 +32,7 @@ func NewCmdApply(streams cli.Streams, env cli.Env, connection *cli.Connection) *
 		Short: "Change or add any objects of an app, as one commit",
 		Long: `Finds the keys or lines that give an app the objects of a file, and commits with
 --write or --push. Other objects stay. Exits 1 if one cannot be changed.`,
-		Example: `  # Save the objects, and change them with any editor or script
+		Example: `  # Save the objects, and change them; keep the comments
   kubectl apl render wiki > objects.yaml
 
   # Show the effect; --write commits it
@@ -42,9 +42,7 @@ func NewCmdApply(streams cli.Streams, env cli.Env, connection *cli.Connection) *
 	f.StringSliceVarP(&o.manifests, "filename", "f", nil, "read the wanted objects from a `FILE`, a folder or -")
 	f.BoolVarP(&o.isRecursive, "recursive", "R", false, "read the folders in a folder of -f too")
 	o.argo.addApplications(f, cli.ApplicationsFlag, "")
-	f.BoolVar(&o.apply, "write", false, "commit the edit")
-	o.addEditFlags(f, "like --write, and push the commit")
-	o.addArgoEditFlags(f)
+	o.addObjectEditFlags(f, "namespace of the objects (default: the app's)")
 	f.Lookup("app").Usage = "the app `NAME` (default: the one whose render the file is)"
 	f.Mark(cli.Rare, "recursive")
 	return o.Cmd
@@ -80,23 +78,12 @@ func (o *applyOptions) run(ctx context.Context, _ []string) error {
 	if apps := report.Distinct(repo.Deployed(), func(ref appedit.Ref) string { return ref.Application }); len(apps) > 1 {
 		return fmt.Errorf("apply changes one app at a time; name one of %s with --app", phrase.List(apps, report.Few))
 	}
-	if app := repo.Deployed()[0].Application; len(manifests.Apps) > 1 {
+	app := repo.Deployed()[0].Application
+	if others := group.Where(manifests.Apps, func(name string) bool { return name != app }); len(others) > 1 {
 		return finding.Errorf("the objects are of %d apps; start from the output of %s", len(manifests.Apps), finding.Command("kubectl apl render", app))
 	}
-	o.identity = phrase.JSON([]any{"apply", o.argo.apps, repo.File, manifests.Digest()})
-	var opened []pastApps
-	request := objects.ApplyRequest{EditRequest: o.editRequest(), Manifests: manifests}
-	request.OpenPast = func(ctx context.Context) (releases.Request, error) {
-		past, err := o.withoutWarnings().openPast(ctx, o.argo.apps...)
-		if err == nil {
-			opened = append(opened, past)
-		}
-		return past.Request, err
-	}
-	edits, err := objects.Apply(ctx, repo, request)
-	for _, past := range opened {
-		past.Close()
-	}
+	o.identity = phrase.JSON([]any{"apply", o.objectNamespace(), o.argo.apps, repo.File, manifests.Digest()})
+	edits, err := objects.Apply(ctx, repo, objects.ApplyRequest{EditRequest: o.editRequest(), Manifests: manifests, Namespace: o.objectNamespace()})
 	if err != nil {
 		return err
 	}
@@ -111,7 +98,7 @@ func (o *applyOptions) readManifests(ctx context.Context) (*objects.Manifests, e
 		if err != nil {
 			return fmt.Errorf("-f %s: %w", name, err)
 		}
-		return manifests.Add(name, text)
+		return manifests.Add(name, text, cli.IsPipe(name, o.Streams.In))
 	})
 	if err == nil && manifests.IsEmpty() {
 		err = cli.ErrEmptyInput

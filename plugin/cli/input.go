@@ -21,6 +21,9 @@ type input struct {
 	open func() (io.ReadCloser, error)
 }
 
+// standardInput is the name of the input -.
+const standardInput = "standard input"
+
 // flagInputs resolves the values of a flag as kubectl does for -f. "-" means standard input, unless the reader is nil.
 // A folder means the .yaml, .yml and .json files directly in it, sorted by name.
 func flagInputs(flag string, filenames []string, stdin io.Reader) ([]input, error) {
@@ -30,7 +33,7 @@ func flagInputs(flag string, filenames []string, stdin io.Reader) ([]input, erro
 			if slices.Contains(filenames[:i], "-") {
 				return nil, fmt.Errorf("%s -: standard input can be read only once", flag)
 			}
-			out = append(out, input{name: "standard input", open: func() (io.ReadCloser, error) { return io.NopCloser(stdin), nil }})
+			out = append(out, input{name: standardInput, open: func() (io.ReadCloser, error) { return io.NopCloser(stdin), nil }})
 			continue
 		}
 		files, err := manifestFiles(flag, name)
@@ -133,6 +136,21 @@ func EachInput(ctx context.Context, flag string, names []string, stdin io.Reader
 		}
 	}
 	return nil
+}
+
+// IsPipe reports whether an input of EachInput is a pipe or a terminal, and not a saved file. A file that the shell has redirected to
+// standard input is still a file.
+func IsPipe(name string, stdin io.Reader) bool {
+	stat := func() (os.FileInfo, error) { return os.Stat(name) }
+	if name == standardInput {
+		file, isFile := stdin.(*os.File)
+		if !isFile {
+			return true
+		}
+		stat = file.Stat
+	}
+	info, err := stat()
+	return err == nil && !info.Mode().IsRegular()
 }
 
 // IsManifestFile reports whether a file in a folder of -f is read, as in kubectl.

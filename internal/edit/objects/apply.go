@@ -8,11 +8,13 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/artifact"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/output"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/pkg/yamltext"
@@ -22,8 +24,8 @@ import (
 type ApplyRequest struct {
 	appedit.EditRequest
 	Manifests *Manifests
-	// OpenPast finds the apps for a search in the history. It is called only if the file may take a commit back.
-	OpenPast func(context.Context) (releases.Request, error)
+	// Namespace is that of each object whose kind has one. It can be "".
+	Namespace string
 }
 
 // Apply is like Patch for whole objects, which can also be new. The repo must have only one Application.
@@ -40,13 +42,22 @@ func Apply(ctx context.Context, repo appedit.Repo, request ApplyRequest) (*apped
 	if err != nil {
 		return nil, err
 	}
+	app := repo.Deployed()[0].Application
+	if edits.Refused() { // An outdated file is the likeliest cause. A missing digest is none.
+		for _, warning := range warningsAbout(group.Where(e.wanted, func(w wantedObject) bool { return w.freshness != withoutDigest }), app) {
+			repo.Deps.Warn("%s; %s", warning.Message, warning.Next)
+		}
+	}
 	if edits.Refused() || edits.Changed() == nil {
 		return edits, nil
 	}
 	if err := edits.CheckUnmodified(repo); err != nil { // A render has the uncommitted changes too, and the edit would commit them.
 		return nil, err
 	}
-	return edits, request.warnIfOutdated(ctx, repo, edits, e)
+	for _, warning := range warningsAbout(e.wanted, app) {
+		edits.Warn(warning)
+	}
+	return edits, ctx.Err()
 }
 
 // evaluate returns the objects of the manifests that the app does not have as they are.
@@ -72,19 +83,21 @@ func (r ApplyRequest) changedObjects(ctx context.Context, sources []*renderedApp
 	isRendered := bodiesOf(sources)
 	var unchanged, others []savedDocument
 	for _, d := range r.Manifests.documents {
-		if isRendered[bodyOf(d.text)] {
+		if r.Namespace == "" && isRendered[bodyOf(d.text)] {
 			unchanged = append(unchanged, d)
 		} else {
 			others = append(others, d)
 		}
 	}
-	applied, err := matchSaved(sources, others)
+	applied, err := r.matchSaved(sources, others)
 	if err != nil {
 		return nil, err
 	}
 	if slices.ContainsFunc(applied, appliedObject.isNew) { // Its name may only be masked.
-		isPrinted := sources[0].printedToday(ctx)
-		applied = slices.DeleteFunc(applied, func(a appliedObject) bool { return a.isNew() && isPrinted[bodyOf(a.saved.text)] })
+		isPrinted := printedBodies(sourceForNew(sources).exportWhole(ctx))
+		applied = slices.DeleteFunc(applied, func(a appliedObject) bool {
+			return a.isNew() && isPrinted[bodyOf(a.saved.text)] && !a.isMoved()
+		})
 	}
 	var changed []appliedObject
 	for _, copies := range group.By(applied, func(a appliedObject) manifest.ID { return a.target.Object.ID }) {
@@ -97,7 +110,7 @@ func (r ApplyRequest) changedObjects(ctx context.Context, sources []*renderedApp
 			changed = append(changed, group.Where(copies[len(copies)-1:], isChanged)...)
 			continue
 		}
-		further, err := matchSaved(sources, group.Where(unchanged, last.mayBeIn))
+		further, err := r.matchSaved(sources, group.Where(unchanged, func(d savedDocument) bool { return last.mayBeIn(d.text) }))
 		if err != nil {
 			return nil, err
 		}
@@ -123,10 +136,9 @@ func bodiesOf(sources []*renderedApp) map[string]bool {
 	return bodies
 }
 
-// printedToday returns the bodyOf each object that kubectl apl render prints for the app's Application.
-func (r *renderedApp) printedToday(ctx context.Context) map[string]bool {
+// printedBodies returns the bodyOf each object that kubectl apl render prints for some apps.
+func printedBodies(apps []output.App) map[string]bool {
 	bodies := map[string]bool{}
-	apps, _ := r.repo.Export(ctx, r.repo, r.App, nil) // After an error, there are none.
 	for _, a := range apps {
 		for _, d := range a.Documents {
 			bodies[bodyOf(d.Text)] = true
@@ -144,8 +156,14 @@ type appliedObject struct {
 }
 
 // mayBeIn reports whether a document can have the same object, without parsing it.
-func (a appliedObject) mayBeIn(d savedDocument) bool {
-	return strings.Contains(d.text, a.target.Object.ID.Kind) && strings.Contains(d.text, a.target.Object.ID.Name)
+func (a appliedObject) mayBeIn(text string) bool {
+	return strings.Contains(text, a.target.Object.ID.Kind) && strings.Contains(text, a.target.Object.ID.Name)
+}
+
+// isMoved reports whether -n gives the object another namespace than the app would.
+func (a appliedObject) isMoved() bool {
+	hasOwnNamespace := kubefields.NestedString(a.saved.Tree, "metadata", "namespace") != ""
+	return !hasOwnNamespace && a.target.namespace() != a.target.app.input.Namespace
 }
 
 // checkCopies returns an error if one of some saved objects is another version of this one.
@@ -173,9 +191,12 @@ func (a appliedObject) differsOnlyInMasks() bool {
 }
 
 // matchSaved parses some documents, and finds the rendered object of each saved one.
-func matchSaved(sources []*renderedApp, documents []savedDocument) (applied []appliedObject, _ error) {
+func (r ApplyRequest) matchSaved(sources []*renderedApp, documents []savedDocument) (applied []appliedObject, _ error) {
 	saved, err := parseObjects(documents)
 	if err != nil || len(saved) == 0 {
+		return nil, err
+	}
+	if err := setNamespace(saved, r.Namespace); err != nil {
 		return nil, err
 	}
 	isSaved := map[string]bool{}
@@ -209,6 +230,26 @@ func matchSaved(sources []*renderedApp, documents []savedDocument) (applied []ap
 	return applied, nil
 }
 
+// setNamespace gives the IDs of some objects the namespace of -n, unless that is "". As in kubectl, an object of a cluster-scoped
+// kind is left alone, and an object that names another namespace is an error.
+func setNamespace(saved []savedObject, namespace string) error {
+	if namespace == "" {
+		return nil
+	}
+	scopes := artifact.NewScopes(nil)
+	for i, o := range saved {
+		isNamespaced, isKnown := scopes.Namespaced(artifact.GroupKind{Group: o.ID.Group, Kind: o.ID.Kind})
+		if isKnown && !isNamespaced {
+			continue
+		}
+		if o.ID.Namespace != "" && o.ID.Namespace != namespace {
+			return fmt.Errorf("%s: the object has the namespace %q, but -n names %q; change one of them, or leave out -n", o.place(), o.ID.Namespace, namespace)
+		}
+		saved[i].ID.Namespace = namespace
+	}
+	return nil
+}
+
 // sourceForNew returns the source of an Application that takes its new objects: the first with files of its own, or else the first.
 func sourceForNew(sources []*renderedApp) *renderedApp {
 	hasFiles := func(r *renderedApp) bool { return r.Chart == nil && r.Argo.WhyNoFiles() == "" }
@@ -227,13 +268,14 @@ func wantedOf(ctx context.Context, applied []appliedObject) (wanted []wantedObje
 		app.exportAll(ctx, ids)
 	}
 	for _, a := range applied {
-		a.saved.text = a.target.app.withPresentHashes(ctx, a.saved.text)
 		w, err := a.wanted(ctx)
 		if err != nil {
 			return nil, err
 		}
 		w.refusal = cmp.Or(w.refusal, w.copiedRandomValue(ctx))
 		if w.isNew || w.refusal != "" || w.replaced != nil || len(w.want.Fields()) > 0 {
+			w.freshness = freshnessOf(a.saved.savedDocument, a.today(ctx))
+			w.savedApp = a.saved.app
 			wanted = append(wanted, w)
 		}
 	}
@@ -243,6 +285,7 @@ func wantedOf(ctx context.Context, applied []appliedObject) (wanted []wantedObje
 // wanted returns the target as the user has saved it. A mask that the user has left stands for the field's real value.
 func (a appliedObject) wanted(ctx context.Context) (wantedObject, error) {
 	t := a.target
+	a.saved.text = t.app.withPresentHashes(ctx, a.saved.text)
 	if a.isNew() {
 		return withLinesOfFile(a.saved.savedDocument, t.wantedAsNew)
 	}
@@ -258,7 +301,7 @@ func (a appliedObject) wanted(ctx context.Context) (wantedObject, error) {
 	if err != nil {
 		return w, err
 	}
-	w.want.After = t.withComputedChecksums(w.want.After)
+	w.want.After = t.withComputedChecksums(withoutBlankStatus(w.want.After, t.Object.Tree))
 	if len(w.want.Fields()) > 0 {
 		w.want.After = t.withPresentTimes(ctx, w.want.After)
 	}

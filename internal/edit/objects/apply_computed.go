@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appdiff"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -27,37 +28,54 @@ var hashedName = regexp.MustCompile(`[a-z0-9][a-z0-9.-]*-` + kustomize.NameHash 
 
 // withPresentHashes returns a text in which each name of a generated object has the hash that the app renders today.
 func (r *renderedApp) withPresentHashes(ctx context.Context, text string) string {
-	return hashedName.ReplaceAllStringFunc(text, func(name string) string {
-		stem, _, _ := strings.CutLast(name, "-")
-		for _, generated := range r.generatedNames(ctx) {
-			if workload.WithoutHash(generated.ID) == stem {
-				return generated.Name
-			}
+	return hashedName.ReplaceAllStringFunc(text, func(name string) string { return r.presentName(ctx, name) })
+}
+
+// presentName returns today's name of a generated object. It returns any other name as it is.
+func (r *renderedApp) presentName(ctx context.Context, name string) string {
+	stem, _, _ := strings.CutLast(name, "-")
+	for _, generated := range r.generatedNames(ctx) {
+		if workload.WithoutHash(generated.ID) == stem {
+			return generated.Name
 		}
-		return name
-	})
+	}
+	return name
 }
 
 // withComputedChecksums returns a wanted object with today's value of each checksum that a chart computes. A saved one is that of
 // other data, and an override would keep the pods from restarting.
 func (t Target) withComputedChecksums(wanted map[string]any) map[string]any {
-	charts := []appedit.App{t.app.App}
-	if t.app.Chart == nil {
-		charts = t.app.KustomizedCharts()
-	}
-	for _, c := range treediff.Changes(t.Object.Tree, wanted) {
-		if len(charts) == 0 || !appdiff.IsChecksum(c.Path, c.Before, c.After) {
-			continue
-		}
-		isTyped := func(chart appedit.App) bool {
-			return strings.Contains(phrase.JSON(chart.Supplied()), fmt.Sprint(c.Before))
-		}
-		restored, err := valuesedit.ItemEdit{Operation: valuesedit.Set, Path: c.Path, Value: c.Before}.Apply(wanted)
-		if err == nil && !slices.ContainsFunc(charts, isTyped) {
+	for _, c := range t.changedChecksums(wanted) {
+		if restored, err := (valuesedit.ItemEdit{Operation: valuesedit.Set, Path: c.Path, Value: c.Before}).Apply(wanted); err == nil {
 			wanted = restored
 		}
 	}
 	return wanted
+}
+
+// changedChecksums returns the changes of the checksums that a chart computes, from the rendered object to another version.
+func (t Target) changedChecksums(other map[string]any) []treediff.Change {
+	charts := []appedit.App{t.app.App}
+	if t.app.Chart == nil {
+		charts = t.app.KustomizedCharts()
+	}
+	return group.Where(treediff.Changes(t.Object.Tree, other), func(c treediff.Change) bool {
+		isTyped := func(chart appedit.App) bool {
+			return strings.Contains(phrase.JSON(chart.Supplied()), fmt.Sprint(c.Before))
+		}
+		return len(charts) > 0 && appdiff.IsChecksum(c.Path, c.Before, c.After) && !slices.ContainsFunc(charts, isTyped)
+	})
+}
+
+// savedHashes returns the arguments of a strings.Replacer that turns today's generated names and checksums into the saved ones.
+func (a appliedObject) savedHashes(ctx context.Context) (pairs []string) {
+	for _, name := range hashedName.FindAllString(a.saved.text, -1) {
+		pairs = append(pairs, a.target.app.presentName(ctx, name), name)
+	}
+	for _, c := range a.target.changedChecksums(a.saved.Tree) {
+		pairs = append(pairs, fmt.Sprint(c.Before), fmt.Sprint(c.After))
+	}
+	return pairs
 }
 
 var digits = regexp.MustCompile(`\d+`)

@@ -149,7 +149,7 @@ func (a *appChange) searchFields(ctx context.Context, wanted []wantedObject, sha
 // object has a refusal, or a wanted field of it is secret or random.
 func (a *appChange) dropRefused(ctx context.Context, wanted []wantedObject) (allowed []wantedObject, err error) {
 	for _, w := range wanted {
-		w.refusal = cmp.Or(w.refusal, finding.Prose(w.addedServerField()))
+		w.refusal = cmp.Or(w.refusal, finding.Prose(refusalOfClusterFields(w.want.Fields())))
 		if a.Chart == nil {
 			w.refusal = cmp.Or(w.refusal, finding.Prose(a.Argo.WhyNoFiles()), finding.Prose(w.addedSecret()))
 		}

@@ -39,16 +39,25 @@ type savedDocument struct {
 	// linesBefore counts the lines of the file before the text.
 	linesBefore int
 	text        string
+	// app and digest are what kubectl apl render has printed in the comments before the object. Each can be "".
+	app, digest string
+	// isPiped is true if the document comes from a pipe, and so has not been lying around.
+	isPiped bool
 }
 
-// Add adds the documents of a file. The items of a List count as documents.
-func (m *Manifests) Add(file string, content []byte) error {
+// Add adds the documents of a file or of a pipe. The items of a List count as documents.
+func (m *Manifests) Add(file string, content []byte, isPiped bool) error {
 	m.size += len(content)
 	if m.size > MaxManifestsSize {
 		return fmt.Errorf("%s: the files have more than %d MiB; apply fewer objects at once", file, MaxManifestsSize>>20)
 	}
 	for _, d := range splitDocuments(file, content) {
-		m.noteApp(d.text)
+		d.app = commentOf(d.text, output.AppLine)
+		d.digest = commentOf(d.text, output.DigestLine)
+		d.isPiped = isPiped
+		if d.app != "" && !slices.Contains(m.Apps, d.app) {
+			m.Apps = append(m.Apps, d.app)
+		}
 		if err := m.add(d); err != nil {
 			return err
 		}
@@ -113,13 +122,14 @@ func bodyOf(text string) string {
 	return strings.TrimRight(text[start[0]:], " \n")
 }
 
-// noteApp notes the app that kubectl apl render has named before an object.
-func (m *Manifests) noteApp(text string) {
+// commentOf returns the rest of the last comment before an object that starts with a prefix, or "".
+func commentOf(text, prefix string) (value string) {
 	for line := range strings.Lines(text[:lineWithContent.FindStringIndex(text)[0]]) {
-		if app, isApp := strings.CutPrefix(strings.TrimSpace(line), output.AppLine); isApp && !slices.Contains(m.Apps, app) {
-			m.Apps = append(m.Apps, app)
+		if rest, hasPrefix := strings.CutPrefix(strings.TrimSpace(line), prefix); hasPrefix {
+			value = rest
 		}
 	}
+	return value
 }
 
 // listKind matches the kind of a List in YAML or JSON. It can match inside another object too.
@@ -145,7 +155,7 @@ func (m *Manifests) add(d savedDocument) error {
 		if err != nil {
 			return fmt.Errorf("%s: items[%d]: %w", d.file, i, err)
 		}
-		m.documents = append(m.documents, savedDocument{file: fmt.Sprintf("%s, items[%d]", d.file, i), text: text})
+		m.documents = append(m.documents, savedDocument{file: fmt.Sprintf("%s, items[%d]", d.file, i), text: text, app: d.app, isPiped: d.isPiped})
 	}
 	return nil
 }

@@ -97,10 +97,18 @@ func (r *renderedApp) exportAll(ctx context.Context, ids []manifest.ID) {
 		return
 	}
 	r.exported = map[manifest.ID]output.Document{}
-	apps, _ := r.repo.Export(ctx, r.repo, r.App, ids) // After an error, there are none.
-	for _, a := range apps {
+	r.lastExport, _ = r.repo.Export(ctx, r.repo, r.App, ids) // After an error, there are none.
+	for _, a := range r.lastExport {
 		for _, document := range a.Documents { // Argo CD applies the last of two copies.
 			r.exported[document.Plain.ID] = document
 		}
 	}
+}
+
+// exportWhole returns the app's Application with all its objects, as kubectl apl render prints it.
+func (r *renderedApp) exportWhole(ctx context.Context) []output.App {
+	if r.wholeExport == nil {
+		r.wholeExport, _ = r.repo.Export(ctx, r.repo, r.App, nil) // After an error, there are none.
+	}
+	return r.wholeExport
 }

@@ -42,6 +42,8 @@ type renderedApp struct {
 	maskedObjects map[manifest.ID]map[string]any
 	// exported caches the results of export.
 	exported map[manifest.ID]output.Document
+	// lastExport is what exportAll has got last, and wholeExport caches the result of exportWhole.
+	lastExport, wholeExport []output.App
 	// kustomized caches the charts of inKustomizedChart.
 	kustomized []*renderedApp
 	// generated caches the result of generatedNames.

@@ -11,7 +11,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -33,6 +32,9 @@ type wantedObject struct {
 	replaced treediff.Path
 	// isNew is true if the app lacks the object.
 	isNew bool
+	// freshness says whether an object of apply comes from today's render, and savedApp is the app that its comment names.
+	freshness freshness
+	savedApp  string
 	// isMerged is true if a strategic merge has chosen the places of the wanted list items.
 	isMerged bool
 	// isPromoted is true if the wanted images have their tags from another app, or from another commit.
@@ -100,22 +102,6 @@ func (w wantedObject) maskedFields(ctx context.Context) (fields []treediff.Path,
 		}
 	}
 	return fields, nil
-}
-
-// addedServerField returns a refusal if the wanted object gives a value to a field that only the cluster sets, or else "".
-func (w wantedObject) addedServerField() string {
-	ofServer := []string{"uid", "resourceVersion", "generation", "creationTimestamp", "deletionTimestamp", "managedFields", "selfLink"}
-	for _, change := range w.want.Fields() {
-		field := change.Path[:1]
-		if keyAt(change.Path, 0) == "metadata" && slices.Contains(ofServer, keyAt(change.Path, 1)) {
-			field = change.Path[:2]
-		}
-		isOfServer := len(field) > 1 || keyAt(field, 0) == "status"
-		if isOfServer && !values.IsEmpty(change.After) {
-			return "the cluster sets " + itempath.String(field) + ", which does not belong in git; leave that field out"
-		}
-	}
-	return ""
 }
 
 // without returns what is still wanted of the object if some fields cannot be set. It reports false if that is nothing.

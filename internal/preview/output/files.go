@@ -16,13 +16,18 @@ import (
 // AppLine starts the comment that names the app of a document.
 const AppLine = "# App: "
 
-// YAML returns a document of an app with a separator, and with comments that name its origin.
-func (a App) YAML(d Document) string {
-	head := fmt.Sprintf("---\n%s%s\n# Source: %s\n", AppLine, finding.OneLine(a.Name), finding.OneLine(d.Source))
-	if d.StandIns != nil {
-		head += "# Stand-ins for random values, not to be applied: " + finding.OneLine(strings.Join(d.StandIns, ", ")) + "\n"
+// YAML returns each object of a document with a separator, and with comments that name its origin and its digest.
+func (a App) YAML(document Document) string {
+	var out strings.Builder
+	for _, d := range OneObjectEach([]Document{document}) {
+		fmt.Fprintf(&out, "---\n%s%s\n%s%s\n", AppLine, finding.OneLine(a.Name), DigestLine, d.Digest())
+		fmt.Fprintf(&out, "# Source: %s\n", finding.OneLine(d.Source))
+		if d.StandIns != nil {
+			fmt.Fprintf(&out, "# Stand-ins for random values, not to be applied: %s\n", finding.OneLine(strings.Join(d.StandIns, ", ")))
+		}
+		out.WriteString(d.Text)
 	}
-	return head + d.Text
+	return out.String()
 }
 
 // File is one object as YAML. Its path is relative, and has slashes.
