@@ -5,14 +5,11 @@ import (
 	"errors"
 	"maps"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
@@ -27,6 +24,10 @@ func (t Target) wantedAsNew(saved *values.Document) (wantedObject, error) {
 	after, err := withQuotes(saved, nil)
 	if err != nil {
 		return wantedObject{}, err
+	}
+	after = withoutBlankStatus(after, nil)
+	if namespace := t.Object.ID.Namespace; namespace != "" { // It can come from -n.
+		after = values.With(after, values.PathOf("metadata", "namespace"), namespace)
 	}
 	t.Object.Tree = map[string]any{}
 	w := wantedObject{Target: t, want: t.wantAs(after), isNew: true}
@@ -55,7 +56,11 @@ func (a *appChange) add(ctx context.Context, wanted []wantedObject, shared *shar
 			added, err = a.addValue(ctx, w)
 		}
 		if err != nil {
-			a.outcome.Missed = append(a.outcome.Missed, w.missed(nil, err.Error()))
+			missed := w.missed(nil, err.Error())
+			if entry, needsEntry := errors.AsType[needsEntryError](err); needsEntry {
+				missed.Next = a.command("edit", "--path "+finding.ShellQuote(entry.keys[0]))
+			}
+			a.outcome.Missed = append(a.outcome.Missed, missed)
 			continue
 		}
 		w.want = keysearch.Want{ID: added.ID, Before: map[string]any{}, After: added.Tree}
@@ -88,9 +93,6 @@ func (a *appChange) addFile(ctx context.Context, w wantedObject, shared *sharedF
 	return added.Object, nil
 }
 
-// objectsKey matches the keys under which charts take further objects.
-var objectsKey = regexp.MustCompile(`(?i)^(extra|additional)(k8s|kubernetes)?(objects|manifests|deploy|resources|templates)$`)
-
 // addValue gives a new object to a key of the chart such as extraObjects, if a render proves that.
 func (a *appChange) addValue(ctx context.Context, w wantedObject) (manifest.Object, error) {
 	before, err := a.renderAfter(ctx, a.edits)
@@ -108,6 +110,9 @@ func (a *appChange) addValue(ctx context.Context, w wantedObject) (manifest.Obje
 			a.edits = edits
 			return added, nil
 		}
+	}
+	if keys := a.keysThatMake(ctx, w.want.After); keys != nil {
+		return manifest.Object{}, needsEntryError{kind: w.Object.ID.Kind, keys: keys}
 	}
 	const noKey = "the chart takes no further objects under a key such as extraObjects; "
 	if a.Argo != nil && a.Argo.Input.Chart == "" && slices.Contains(a.Argo.Inputs(), path.Clean(a.Argo.Input.Path)) {
@@ -127,7 +132,7 @@ func (a *appChange) renderAfter(ctx context.Context, edits []valuesedit.ItemEdit
 	return trial.Render(ctx, trial.Supplied)
 }
 
-// editsThatAdd returns the edits that can add an object, for each key of the chart or of a subchart that objectsKey matches. A chart
+// editsThatAdd returns the edits that can add an object, for each key that may take further objects. A chart
 // takes a list or a map, of objects or of texts.
 func (a *appChange) editsThatAdd(w wantedObject) (edits []valuesedit.ItemEdit, _ error) {
 	effective, err := a.Effective()
@@ -138,19 +143,7 @@ func (a *appChange) editsThatAdd(w wantedObject) (edits []valuesedit.ItemEdit, _
 	if err != nil {
 		return nil, err
 	}
-	var keys []values.Path
-	for _, key := range slices.Sorted(maps.Keys(effective)) {
-		if objectsKey.MatchString(key) {
-			keys = slices.Insert(keys, 0, values.PathOf(key))
-		}
-		for _, inner := range group.Where(slices.Sorted(maps.Keys(kubefields.NestedMap(effective, key))), objectsKey.MatchString) {
-			keys = append(keys, values.PathOf(key, inner))
-		}
-	}
-	if len(keys) == 0 { // A template can read a key that has no default.
-		keys = []values.Path{values.PathOf("extraObjects"), values.PathOf("extraManifests"), values.PathOf("extraDeploy")}
-	}
-	for _, key := range keys {
+	for _, key := range keysForObjects(effective) {
 		edit := valuesedit.ItemEdit{Operation: valuesedit.Append, Path: itempath.Of(key)}
 		if _, isMap := values.At(effective, key).(map[string]any); isMap {
 			edit = valuesedit.ItemEdit{Operation: valuesedit.Set, Path: itempath.Of(key.Key(strings.ToLower(w.Object.ID.Kind + "-" + w.Object.ID.Name)))}

@@ -1,10 +1,24 @@
 package helmengine
 
-import "text/template/parse"
+import (
+	"maps"
+	"slices"
+	"text/template/parse"
+)
 
 // Trees gives read access to the parsed templates of a chart and its subcharts. The trees are instrumented: some values
 // pass through a further function, and some text nodes are signals.
 type Trees struct{ parsed parsedSet }
+
+// Files returns the sorted names of the template files of the first render, or nil if none is kept.
+func (p *Parsed) Files() []string {
+	p.mutex.Lock()
+	defer p.mutex.Unlock()
+	if len(p.sets) == 0 {
+		return nil
+	}
+	return slices.Sorted(maps.Keys(p.sets[0].texts))
+}
 
 // TreesWith returns the templates of the first render that had the named template. It reports false if none is kept.
 func (p *Parsed) TreesWith(name string) (Trees, bool) {
