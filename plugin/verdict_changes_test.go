@@ -22,7 +22,7 @@ const (
 	losesData   verdict = "it loses data"
 	breaks      verdict = "it breaks a reference or a CRD, or exceeds a LimitRange"
 	forbidden   verdict = "Pod Security forbids its pods"
-	leavesNodes verdict = "a DaemonSet leaves nodes, or a database goes back"
+	leavesNodes verdict = "a DaemonSet leaves nodes, or a database cannot open its data"
 	idle        verdict = "it has no effect on the pods"
 	misleads    verdict = "a variable comes too early, or a password is random"
 	overwrites  verdict = "it overwrites the object of another app"
@@ -60,7 +60,8 @@ const (
 	aStatefulSet = "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: a}, spec: {replicas: 2, selector: {matchLabels: {app: a}}, " + podTemplate +
 		", volumeClaimTemplates: [{metadata: {name: data}, " + claimSpec + "}], persistentVolumeClaimRetentionPolicy: {whenScaled: Retain}}}"
 	aDatabase = "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: a}, spec: {selector: {matchLabels: {app: a}}, " +
-		"template: {metadata: {labels: {app: a}}, spec: {containers: [{name: a, image: 'postgres:18'}]}}}}"
+		"template: {metadata: {labels: {app: a}}, spec: {containers: [{name: a, image: 'postgres:18', volumeMounts: [{name: data, mountPath: /data}]}]}}, " +
+		"volumeClaimTemplates: [{metadata: {name: data}, " + claimSpec + "}]}}"
 	aConfigMap = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, annotations: {NOTE: a}}, data: {level: info}}"
 	aJob       = "{apiVersion: batch/v1, kind: Job, metadata: {name: a, annotations: {NOTE: a}}, " +
 		"spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: 'a:1'}]}}}}"
@@ -170,6 +171,7 @@ func objectChanges() []objectChange {
 		edit("allowed-pods", clientSide, syncs, aDeployment, "spec: {containers", "spec: {hostNetwork: true, containers"),
 		edit("fewer-nodes", clientSide, leavesNodes, aDaemonSet, "spec: {containers", "spec: {nodeSelector: {pool: a}, containers"),
 		edit("older-database", clientSide, leavesNodes, aDatabase, "postgres:18", "postgres:17"),
+		edit("newer-database", clientSide, leavesNodes, aDatabase, "postgres:18", "postgres:19"),
 		edit("operated-pods", clientSide, syncs, aPrometheus, "500Mi", "1Gi"),
 		edit("invalid-operated-pods", clientSide, invalid, aPrometheus, "500Mi", "4Gi"),
 		edit("claims-that-stay-small", clientSide, suspectUpdate, aPrometheus, "2Gi", "5Gi"),

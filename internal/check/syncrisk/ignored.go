@@ -95,7 +95,8 @@ func (g ignoring) mark(o *Object, e Edit) {
 	}
 	synced := change{id: e.ID, before: compared.Before, after: compared.After, differences: compared.differences, answer: e.Answer}
 	needsIgnored := map[RiskKind]bool{
-		OlderDatabase: olderDatabase(synced) == nil, LeavesNodes: leftNodes(synced) == nil, Restart: restart(synced) == nil, Image: newImages(synced) == nil,
+		OlderDatabase: olderDatabase(synced) == nil, NewerDatabase: newerDatabase(synced) == nil,
+		LeavesNodes: leftNodes(synced) == nil, Restart: restart(synced) == nil, Image: newImages(synced) == nil,
 	}
 	for i, r := range o.Risks {
 		if o.onlyIgnored || needsIgnored[r.Kind] {

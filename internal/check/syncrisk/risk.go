@@ -31,6 +31,7 @@ type RiskKind string
 const (
 	DataLoss        RiskKind = "data-loss"
 	OlderDatabase   RiskKind = "older-database"
+	NewerDatabase   RiskKind = "newer-database"
 	Refused         RiskKind = "refused"
 	Immutable       RiskKind = "immutable"
 	BrokenReference RiskKind = "broken-reference"
@@ -47,7 +48,8 @@ const (
 // RiskKinds returns all kinds, worst first. The table of rules has each under the same name, with its class.
 func RiskKinds() []RiskKind {
 	return []RiskKind{
-		DataLoss, OlderDatabase, Refused, Immutable, BrokenReference, PodSecurity, LimitRange, Conflict, BreakingCRD, LeavesNodes, Prune, Restart, Image,
+		DataLoss, OlderDatabase, NewerDatabase, Refused, Immutable, BrokenReference, PodSecurity, LimitRange, Conflict, BreakingCRD, LeavesNodes,
+		Prune, Restart, Image,
 	}
 }
 

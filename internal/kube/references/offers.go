@@ -92,7 +92,7 @@ func Offers(o manifest.Object) []Offer {
 			return []Offer{named(o, plain.target, "", partsAt(o.Tree, "template", plain.templates))}
 		}
 	}
-	if hasWholePod(o.ID) {
+	if workload.HasWholePod(o.ID) {
 		itself := named(o, o.ID.Kind, "", nil)
 		itself.group = o.ID.Group
 		return []Offer{itself, podsOf(o)}

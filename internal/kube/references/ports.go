@@ -41,7 +41,7 @@ func TargetPorts(service manifest.Object, objects []manifest.Object) []TargetPor
 	}
 	var declared []string
 	for _, o := range objects {
-		if hasWholePod(o.ID) && podsOf(o).Has(selector[0]) {
+		if workload.HasWholePod(o.ID) && podsOf(o).Has(selector[0]) {
 			declared = append(declared, PortNumbers(o)...)
 		}
 	}

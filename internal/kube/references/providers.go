@@ -61,7 +61,7 @@ func providerOf(kind string) provider {
 func IsKnown(id manifest.ID) bool {
 	kind := kindOf(id)
 	namesOthers := rowsOf(kind) != nil && !workload.IsOperated(id)
-	return providerOf(kind) != nil || namesOthers || hasWholePod(id)
+	return providerOf(kind) != nil || namesOthers || workload.HasWholePod(id)
 }
 
 // secretsAt returns the provider of the Secrets that a spec names at a path. Their keys are unknown.

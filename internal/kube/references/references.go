@@ -104,7 +104,7 @@ func fromPod(o manifest.Object) (references []Reference) {
 // NeededToStart returns the references without which an object does not get healthy, so that a sync waits for it in vain. A pod
 // starts without its pull secret if the image is public, and nothing waits for the pods of a CronJob.
 func NeededToStart(o manifest.Object) []Reference {
-	if !hasWholePod(o.ID) || o.ID.Kind == "CronJob" {
+	if !workload.HasWholePod(o.ID) || o.ID.Kind == "CronJob" {
 		return nil
 	}
 	return slices.DeleteFunc(From(o), func(r Reference) bool { return strings.Contains(r.Slot, "imagePullSecrets") })
@@ -114,9 +114,6 @@ func NeededToStart(o manifest.Object) []Reference {
 func inContainers(pod any, path string) []field {
 	return slices.Concat(find(pod, "spec.containers."+path), find(pod, "spec.initContainers."+path))
 }
-
-// hasWholePod reports whether a kind describes its pods itself. What an operator adds to them, or beside them, is unknown.
-func hasWholePod(id manifest.ID) bool { return workload.Is(id) && !workload.IsOperated(id) }
 
 func kindOf(id manifest.ID) string { return strings.TrimSuffix(id.Kind+"."+id.Group, ".") }
 

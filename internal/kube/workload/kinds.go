@@ -164,6 +164,9 @@ func IsOperated(id manifest.ID) bool {
 	return k.operator != nil
 }
 
+// HasWholePod reports whether a kind describes its pods itself. What an operator adds to them, or beside them, is unknown.
+func HasWholePod(id manifest.ID) bool { return Is(id) && !IsOperated(id) }
+
 // dotted returns the path of keys that are joined by dots.
 func dotted(keys string) values.Path { return values.PathOf(strings.Split(keys, ".")...) }
 

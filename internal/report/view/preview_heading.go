@@ -33,7 +33,7 @@ func worstEffect(apps []result.App) string {
 	apps = group.Where(apps, func(a result.App) bool { return concernsChange(a) && !isOnlyOldFailure(a) })
 	isFailure := func(a result.App) bool { return a.Result == result.Failed }
 	return cmp.Or(
-		riskWords(apps, syncrisk.DataLoss, syncrisk.OlderDatabase),
+		riskWords(apps, syncrisk.DataLoss, syncrisk.OlderDatabase, syncrisk.NewerDatabase),
 		appWordsWithCause(apps, result.App.StartsToFail, "Breaks the rendering of "),
 		riskWords(apps, syncrisk.Refused, syncrisk.Immutable, syncrisk.BrokenReference),
 		riskWords(apps, syncrisk.PodSecurity, syncrisk.LimitRange, syncrisk.Conflict, syncrisk.BreakingCRD, syncrisk.LeavesNodes),
@@ -264,7 +264,9 @@ func (e effect) predicate() (verb, rest string) {
 	case syncrisk.BreakingCRD:
 		return "make", "a breaking change to " + subject
 	case syncrisk.OlderDatabase:
-		return "take", subject + " back to an older major version"
+		return "take", subject + " back to an older version"
+	case syncrisk.NewerDatabase:
+		return "take", subject + " to a version that cannot open its data"
 	case syncrisk.LeavesNodes:
 		return "take", subject + " off nodes"
 	case syncrisk.Restart:

@@ -67,7 +67,8 @@ func stateOf(a result.App) string {
 		return "data loss"
 	case has(syncrisk.Refused, syncrisk.Immutable):
 		return "refused"
-	case has(syncrisk.BrokenReference, syncrisk.PodSecurity, syncrisk.LimitRange, syncrisk.Conflict, syncrisk.LeavesNodes, syncrisk.OlderDatabase):
+	case has(syncrisk.BrokenReference, syncrisk.PodSecurity, syncrisk.LimitRange, syncrisk.Conflict, syncrisk.LeavesNodes),
+		has(syncrisk.OlderDatabase, syncrisk.NewerDatabase):
 		return "broken"
 	case a.Result == result.NotCompared:
 		return "not compared"

@@ -32,7 +32,8 @@ type riskKind struct {
 func riskKinds() []riskKind {
 	return []riskKind{
 		{syncrisk.DataLoss, "object", "with data pruned", "PRUNED, WITH ITS DATA", true},
-		{syncrisk.OlderDatabase, "database", "at an older major version", "DATABASES THAT GO BACK A MAJOR VERSION", true},
+		{syncrisk.OlderDatabase, "database", "at an older version", "DATABASES THAT GO BACK TO AN OLDER VERSION", true},
+		{syncrisk.NewerDatabase, "database", "too new for its data", "DATABASES THAT CANNOT OPEN THEIR OLD DATA", true},
 		{syncrisk.Refused, "object", "refused", "THE SYNC WILL FAIL ON AN INVALID OBJECT", true},
 		{syncrisk.Immutable, "object", "with an immutable change", "THE SYNC WILL FAIL ON AN IMMUTABLE FIELD", true},
 		{syncrisk.BrokenReference, "object", "with a broken reference", "BROKEN REFERENCES", true},

@@ -17,13 +17,27 @@ rules:
 - id: older-database
   severity: warning
   class: harm
-  meaning: a database goes back a major version
+  meaning: a database goes back to an older version
   cause: >-
-    A database cannot open the data of a newer major version. Once the upgrade has run, the older server does not start, or its operator refuses the change.
+    A database cannot open the data of a newer version. Which part of the version matters depends on the engine.
+    Once the upgrade has run, the older server does not start, or its operator refuses the change.
   fix: >-
-    Keep the newer version, and restore a backup into a new database if you need the older one. Confirm only if the upgrade has never run.
+    Keep the newer version, and restore a backup into a new database if you need the older one. If the newer version has never
+    started, going back is the repair, so confirm it.
   example: |-
     image: postgres:17  # was postgres:18
+
+- id: newer-database
+  severity: warning
+  class: harm
+  meaning: a database gets a version that cannot open its data
+  cause: >-
+    PostgreSQL does not start on the data of another major version, and the container keeps its volume and its data directory.
+  fix: >-
+    Start the new version on a new volume, and restore a dump. Or add an init container that runs `pg_upgrade`. If you have upgraded the
+    data in another way, confirm the change.
+  example: |-
+    image: postgres:18  # was postgres:17
 
 - id: refused
   severity: warning
