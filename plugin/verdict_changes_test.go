@@ -191,6 +191,7 @@ func objectChanges() []objectChange {
 		add("random-password", clientSide, misleads, "{apiVersion: v1, kind: CONFIDENTIAL, metadata: {name: a}, stringData: {word: RANDOM}}"),
 		edit("lost-variable", clientSide, breaks, with(aDeployment, "env: []", "env: [{name: HOST, value: db}, {name: URL, value: '$(HOST)'}]"),
 			"{name: HOST, value: db}, ", ""),
+		edit("probe-without-port", clientSide, breaks, aDeployment, "env: []", "readinessProbe: {tcpSocket: {port: http}}"),
 		edit("early-variable", clientSide, misleads, aDeployment, "env: []", "env: [{name: URL, value: '$(HOST)'}, {name: HOST, value: db}]"),
 		edit("service-without-pods", clientSide, breaks, aDeployment+", "+with(aService, "spec: {ports", "spec: {selector: {app: a}, ports"),
 			"selector: {app: a}", "selector: {app: b}"),

@@ -14,7 +14,7 @@ type rule func(change) []Risk
 
 // rules returns all rules, in the order of a report. Each has a file rule_*.go, and cases in rules_test.go.
 func rules() []rule {
-	return []rule{lostData, olderDatabase, newerDatabase, refusals, breakingDefinition, leftNodes, restart, newImages}
+	return []rule{lostData, olderDatabase, newerDatabase, refusals, brokenProbes, breakingDefinition, leftNodes, restart, newImages}
 }
 
 func risksOf(c change) (risks []Risk) {

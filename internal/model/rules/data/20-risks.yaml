@@ -68,7 +68,8 @@ rules:
   meaning: an object refers to one that will be missing
   cause: >-
     The change removes or renames a Secret, a key, a Service, a port or a variable that is still in use. Or a Service selects no pods any more.
-    Or a pod gets a reference to a key that the ConfigMap or the Secret in git lacks.
+    Or a pod gets a reference to a key that the ConfigMap or the Secret in git lacks. Or a readiness or startup probe names a port that
+    its container lacks.
     Or the pods of a hook or of an early wave need an object that their own sync creates later, or a variable comes to stand before
     one that it refers to.
   fix: >-
