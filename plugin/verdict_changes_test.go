@@ -24,6 +24,7 @@ const (
 	forbidden   verdict = "Pod Security forbids its pods"
 	leavesNodes verdict = "a DaemonSet leaves nodes, or a database cannot open its data"
 	idle        verdict = "it has no effect on the pods"
+	lacksPods   verdict = "it leaves fewer pods running than it asks for"
 	misleads    verdict = "a variable comes too early, or a password is random"
 	overwrites  verdict = "it overwrites the object of another app"
 	collides    verdict = "it fails because of another app"
@@ -181,6 +182,8 @@ func objectChanges() []objectChange {
 		edit("one-of-two-protocols", clientSide, suspectUpdate, aService, ", {name: udp, port: 443, protocol: UDP}", ""),
 		edit("one-of-two-protocols-server-side", serverSide, syncs, aService, ", {name: udp, port: 443, protocol: UDP}", ""),
 		edit("autoscaled-replicas", clientSide, idle, aDeployment+", "+anAutoscaler, "replicas: 2", "replicas: 3"),
+		edit("pods-on-an-exclusive-claim", clientSide, lacksPods, with(aClaim, "ReadWriteOnce", "ReadWriteOncePod")+", "+aDeployment,
+			"spec: {containers", "spec: {volumes: [{name: a, persistentVolumeClaim: {claimName: a}}], containers"),
 		edit("stale-digest", clientSide, idle, with(aDeployment, "a:1", "a:1@sha256:"+strings.Repeat("0", 64)), "a:1", "a:2"),
 		edit("exponent", clientSide, idle, with(aDeployment, "replicas: 2", "revisionHistoryLimit: 1000000"), "env: []", "env: [{name: A, value: '1e+06'}]"),
 		edit("beyond-a-limit-range", clientSide, breaks, aDeployment+", "+aLimitRange, "limits: {memory: 1Gi", "limits: {memory: 2Gi"),

@@ -63,6 +63,7 @@ var policies = map[verdict]policy{
 	losesData:     {asks, asks, passes, blocks},
 	breaks:        {asks, asks, passes, blocks},
 	idle:          {asks, warns, passes, blocks},
+	lacksPods:     {asks, warns, passes, blocks},
 	misleads:      {asks, warns, passes, blocks},
 	overwrites:    {asks, asks, passes, passes},
 	forbidden:     {asks, asks, warns, blocks},

@@ -198,7 +198,7 @@ func (j Judge) Objects(ctx context.Context, c Change) Assessment {
 	if s.Everything && len(s.Before.Texts) > 0 {
 		s.addRisksWithinApp(&out)
 	}
-	out.Notes = slices.Concat(s.syncNotes(out), s.arrivalNotes(out.Edits), s.randomSecrets(ctx, out.Edits))
+	out.Notes = slices.Concat(s.syncNotes(out), s.arrivalNotes(out.Edits), s.sharedClaims(out.Edits), s.randomSecrets(ctx, out.Edits))
 	addBrokenVariables(&out)
 	return out
 }

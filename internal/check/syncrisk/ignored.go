@@ -77,6 +77,14 @@ func (g ignoring) compared(e Edit) Edit {
 	return e
 }
 
+// synced returns an edit without the fields whose live values a sync keeps.
+func (g ignoring) synced(e Edit) Edit {
+	if !g.respected {
+		return e
+	}
+	return g.compared(e)
+}
+
 // mark marks the fields of a changed object that the rules ignore. It removes no field and no risk, since some sync can
 // always apply them.
 func (g ignoring) mark(o *Object, e Edit) {

@@ -487,6 +487,30 @@ rules:
     - {name: DB_URL, value: "postgres://$(DB_HOST)/shop"}
     - {name: DB_HOST, value: db}
 
+- id: volume-exclusive
+  severity: warning
+  class: futile
+  meaning: new pods will wait for a volume that another pod has
+  cause: >-
+    Only one pod can use a PersistentVolumeClaim with the access mode `ReadWriteOncePod`. The change gives such a claim several pods.
+    Or it starts a rolling update that keeps the old pod until the new one is ready.
+  fix: >-
+    Run one pod, or give each pod a claim of its own, as a StatefulSet does. Let an update stop the old pod first.
+  example: |-
+    strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}
+
+- id: volume-shared
+  severity: info
+  class: notice
+  meaning: a rolling update has to share a volume
+  cause: >-
+    A Deployment keeps its old pod until the new one is ready, and both use a PersistentVolumeClaim with the access mode `ReadWriteOnce`.
+    That works on one node. On another node, the new pod waits with a Multi-Attach error.
+  fix: >-
+    Let an update stop the old pod first, unless the pods always get the same node.
+  example: |-
+    strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}
+
 - id: target-port
   severity: warning
   class: notice
