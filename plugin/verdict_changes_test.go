@@ -184,6 +184,7 @@ func objectChanges() []objectChange {
 		edit("autoscaled-replicas", clientSide, idle, aDeployment+", "+anAutoscaler, "replicas: 2", "replicas: 3"),
 		edit("pods-on-an-exclusive-claim", clientSide, lacksPods, with(aClaim, "ReadWriteOnce", "ReadWriteOncePod")+", "+aDeployment,
 			"spec: {containers", "spec: {volumes: [{name: a, persistentVolumeClaim: {claimName: a}}], containers"),
+		objectChange{name: "replicas-go-to-an-autoscaler", want: lacksPods, before: aDeployment, after: with(aDeployment, "replicas: 2, ", "") + ", " + anAutoscaler},
 		edit("stale-digest", clientSide, idle, with(aDeployment, "a:1", "a:1@sha256:"+strings.Repeat("0", 64)), "a:1", "a:2"),
 		edit("exponent", clientSide, idle, with(aDeployment, "replicas: 2", "revisionHistoryLimit: 1000000"), "env: []", "env: [{name: A, value: '1e+06'}]"),
 		edit("beyond-a-limit-range", clientSide, breaks, aDeployment+", "+aLimitRange, "limits: {memory: 1Gi", "limits: {memory: 2Gi"),

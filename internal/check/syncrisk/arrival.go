@@ -41,7 +41,7 @@ func DoubtsArrival(rule string) bool {
 func (s *syncing) arrivalNotes(edits []Edit) (notes []Note) {
 	for _, e := range edits {
 		if e.Change == manifest.Changed && len(e.differences) > 0 {
-			notes = slices.Concat(notes, s.autoscaledReplicas(e), staleDigests(e), s.unreadVariables(e, edits))
+			notes = slices.Concat(notes, s.autoscaledReplicas(e), s.resetReplicas(e), staleDigests(e), s.unreadVariables(e, edits))
 		}
 		notes = slices.Concat(notes, s.newExponents(e), s.newPrintedMaps(e), s.newEmptyValues(e))
 	}
@@ -53,12 +53,12 @@ func (e Edit) note(rule string, severity finding.Severity, message string, next 
 	return Note{Rule: rule, Severity: severity, Message: message, Next: next, Tree: e.After.Tree}
 }
 
-// objectsBeside returns the objects of the later side that are in an object's namespace, and whose text has its name and a word.
-func (s *syncing) objectsBeside(id manifest.ID, word string) (objects []manifest.Object) {
+// objectsBeside returns the objects of one side that are in an object's namespace, and whose text has its name and a word.
+func (s *syncing) objectsBeside(side State, id manifest.ID, word string) (objects []manifest.Object) {
 	hasWords := func(text manifest.Text) bool {
 		return strings.Contains(text.Content, word) && strings.Contains(text.Content, id.Name)
 	}
-	found := s.index(s.After, hasWords, false).objects
+	found := s.index(side, hasWords, false).objects
 	for _, other := range slices.SortedFunc(maps.Keys(found), CompareIDs) {
 		if other.Namespace == id.Namespace {
 			objects = append(objects, found[other].Object)
@@ -73,13 +73,22 @@ func (s *syncing) autoscaledReplicas(e Edit) []Note {
 	if is == nil || (was != nil && *was == *is) {
 		return nil
 	}
-	for _, o := range s.objectsBeside(e.ID, "scaleTargetRef") {
-		if workload.IsAutoscaler(o.ID) && workload.ScaleOf(e.After, []manifest.Object{o}).Scaling == workload.ScalingAutoscaler {
-			message := fmt.Sprintf("the %s %s sets its replicas, so %d will not last", o.ID.Kind, o.ID.Name, *is)
-			return []Note{e.note(RuleAutoscaled, finding.Warning, message, "change the bounds of the autoscaler instead")}
+	autoscaler, isAutoscaled := s.autoscalerOf(s.After, e.ID, e.After)
+	if !isAutoscaled {
+		return nil
+	}
+	message := fmt.Sprintf("the %s %s sets its replicas, so %d will not last", autoscaler.ID.Kind, autoscaler.ID.Name, *is)
+	return []Note{e.note(RuleAutoscaled, finding.Warning, message, "change the bounds of the autoscaler instead")}
+}
+
+// autoscalerOf returns the autoscaler that sets the replicas of a workload on one side, and reports whether the app has one.
+func (s *syncing) autoscalerOf(side State, id manifest.ID, scaled manifest.Object) (manifest.Object, bool) {
+	for _, o := range s.objectsBeside(side, id, "scaleTargetRef") {
+		if workload.IsAutoscaler(o.ID) && workload.ScaleOf(scaled, []manifest.Object{o}).Scaling == workload.ScalingAutoscaler {
+			return o, true
 		}
 	}
-	return nil
+	return manifest.Object{}, false
 }
 
 // staleDigests notes an image that gets another tag, and keeps its digest.
@@ -118,7 +127,7 @@ func (s *syncing) unreadVariables(e Edit, edits []Edit) (notes []Note) {
 	if e.ID.Kind != "ConfigMap" || !values.Differs(e.Before.Tree, e.After.Tree, values.Path{}.Key("data")) {
 		return nil
 	}
-	for _, o := range s.objectsBeside(e.ID, "envFrom") {
+	for _, o := range s.objectsBeside(s.After, e.ID, "envFrom") {
 		id := s.After.Place(o.ID)
 		restarts := slices.ContainsFunc(edits, func(other Edit) bool {
 			return other.ID == id && (other.Change == manifest.Added || restart(s.changeOf(other)) != nil)

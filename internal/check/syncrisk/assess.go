@@ -116,6 +116,8 @@ type Object struct {
 type Field struct {
 	manifest.Difference
 	Ignored, NotSynced bool
+	// IsHandedOver is true for the replicas that a manifest no longer has, if a sync keeps their live value.
+	IsHandedOver bool
 }
 
 func asFields(differences []manifest.Difference) (fields []Field) {

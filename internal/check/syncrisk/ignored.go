@@ -97,6 +97,7 @@ func (g ignoring) mark(o *Object, e Edit) {
 		isCompared := slices.ContainsFunc(compared.differences, func(other manifest.Difference) bool { return SameField(field.Difference, other) })
 		o.Fields[i].Ignored = !isCompared
 		o.Fields[i].NotSynced = !isCompared && g.respected
+		o.Fields[i].IsHandedOver = o.Fields[i].NotSynced && slices.Equal(field.Path, replicasField()) && e.dropsReplicas()
 	}
 	if !g.respected || o.Recreated {
 		return

@@ -73,7 +73,7 @@ func (a App) ownFindings() (found []finding.Finding) {
 // ignoredFields returns a warning if a sync keeps the live value of a changed field.
 func (a App) ignoredFields() []finding.Finding {
 	for _, o := range a.Objects {
-		if slices.ContainsFunc(o.Fields, func(f Field) bool { return f.NotSynced }) {
+		if slices.ContainsFunc(o.Fields, func(f Field) bool { return f.NotSynced && !f.IsHandedOver }) {
 			return []finding.Finding{{Rule: ruleIgnored, Severity: finding.Warning, Message: "a sync keeps the live value of a changed field"}}
 		}
 	}

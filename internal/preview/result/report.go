@@ -307,6 +307,8 @@ type Field struct {
 	// RespectIgnoreDifferences also keeps a sync from applying it.
 	Ignored   bool `json:"ignored,omitempty"`
 	NotSynced bool `json:"notSynced,omitempty"`
+	// IsHandedOver is true if the live value is meant to stay, as for the replicas that go to an autoscaler.
+	IsHandedOver bool `json:"-"`
 	// Hidden is true if preview.hide has the field.
 	Hidden bool `json:"hidden,omitempty"`
 }

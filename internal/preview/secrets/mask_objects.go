@@ -25,6 +25,7 @@ func (m *Masker) Object(o syncrisk.Object) result.Object {
 		f.NamedPath = m.namedPath(o.ID, field.Path, o.Before, o.After, found())
 		f.Ignored = field.Ignored
 		f.NotSynced = field.NotSynced
+		f.IsHandedOver = field.IsHandedOver
 		out.Fields = append(out.Fields, f)
 	}
 	for _, r := range o.Risks {

@@ -487,6 +487,23 @@ rules:
     - {name: DB_URL, value: "postgres://$(DB_HOST)/shop"}
     - {name: DB_HOST, value: db}
 
+- id: replicas-reset
+  severity: warning, info
+  class: futile
+  meaning: a workload falls to 1 pod at the sync
+  cause: >-
+    The manifest no longer has `spec.replicas`, as when a chart turns on its autoscaler. The sync removes the field, and the API server
+    sets it to 1. The other pods end before the autoscaler can react. This is a note if the app has no autoscaler for the workload, or if
+    git does not show that the pods end.
+  fix: >-
+    Hand the field over in an earlier commit: give the Application the settings of the example, and wait for its sync. Or hand it over in
+    the cluster, and then confirm the change. With client-side apply, remove the field with `kubectl apply edit-last-applied`. With
+    server-side apply, apply a manifest that has only the name and the current replicas, with
+    `kubectl apply --server-side --field-manager=handover`.
+  example: |-
+    ignoreDifferences: [{group: apps, kind: Deployment, name: shop, jsonPointers: [/spec/replicas]}]
+    syncPolicy: {syncOptions: [RespectIgnoreDifferences=true]}
+
 - id: volume-exclusive
   severity: warning
   class: futile
