@@ -52,7 +52,7 @@ func (s *Server) DryRun(ctx context.Context, request dryrun.Request) (result dry
 	gvk := kindOf(request.Object)
 	o := manifest.Object{ID: manifest.ID{Group: gvk.Group, Kind: gvk.Kind}, Tree: request.Object}
 	if !result.Refused() {
-		result.Problems = append(result.Problems, invalidOperatedPods(o)...)
+		result.Problems = slices.Concat(result.Problems, invalidOperatedPods(o), severalBootstraps(o))
 	}
 	if !result.Refused() {
 		result.Problems = slices.Concat(result.Problems, unusableImages(o), tinyAmounts(o))

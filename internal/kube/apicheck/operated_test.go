@@ -41,6 +41,9 @@ func TestOperatedPods(t *testing.T) {
 		},
 		"Image": {object: postgres + "spec: {imageName: 'pg:'}", want: "spec.imageName", isSuspect: true},
 
+		"TwoBootstraps": {object: postgres + "spec: {bootstrap: {initdb: {}, recovery: {source: a}}}", want: "spec.bootstrap"},
+		"OneBootstrap":  {object: postgres + "spec: {bootstrap: {initdb: null, pg_basebackup: {source: a}}}"},
+
 		"Empty":             {object: prometheus + "spec: {resources: {}, nodeSelector: null, image: ''}"},
 		"OtherCluster":      {object: "apiVersion: cluster.x-k8s.io/v1beta1, kind: Cluster, " + named + "spec: {" + above + "}"},
 		"PatchRaisesLimit":  {object: prometheus + "spec: {containers: [{name: prometheus, resources: {limits: {memory: 2Gi}}}], " + above + "}"},
