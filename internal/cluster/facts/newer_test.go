@@ -18,6 +18,7 @@ func TestNewerVersions(t *testing.T) {
 	const (
 		pod         = "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {future: true, containers: [{name: %s, image: a}]}}"
 		application = "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: %s}, spec: {project: a, destination: {}, prune: true}}"
+		foreign     = "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: %s}, spec: {project: a, destination: {}, future: true}}"
 	)
 	type result struct{ Notes, Problems int }
 	for name, c := range map[string]struct {
@@ -30,6 +31,7 @@ func TestNewerVersions(t *testing.T) {
 		"its other rules still hold":   {facts.Cluster{KubeVersion: "1.38"}, pod, "A", result{1, 1}},
 		"it has no field of Argo CD":   {facts.Cluster{KubeVersion: "1.38"}, application, "a", result{1, 1}},
 		"a known Argo CD":              {facts.Cluster{ArgoCD: "3.6.9"}, application, "a", result{0, 1}},
+		"it knows all its fields":      {facts.Cluster{ArgoCD: "3.4"}, foreign, "a", result{0, 1}},
 		"a newer Argo CD":              {facts.Cluster{ArgoCD: "v3.7.0-rc1"}, application, "a", result{1, 0}},
 		"it has no field of a Pod too": {facts.Cluster{ArgoCD: "4.0"}, pod, "a", result{1, 1}},
 	} {

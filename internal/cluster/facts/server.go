@@ -25,6 +25,7 @@ type server struct {
 
 // DryRun implements dryrun.Server.
 func (s *server) DryRun(ctx context.Context, request dryrun.Request) dryrun.Result {
+	request.IsArgoCDKnown = s.cluster.ArgoVersion().IsKnown()
 	return s.cluster.withoutNewFields(request, s.withClusterAPIs(ctx, request))
 }
 

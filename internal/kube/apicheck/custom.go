@@ -32,7 +32,7 @@ func (s *Server) custom(ctx context.Context, request dryrun.Request, gvk runtime
 		definitions = request.Definitions.Find(ctx, gvk.Group, gvk.Kind)
 	}
 	if len(definitions) == 0 {
-		problems := slices.Concat(checkMetadata(request.Object), argotypes.Problems(request.Object))
+		problems := slices.Concat(checkMetadata(request.Object), argotypes.Problems(request.Object, request.IsArgoCDKnown))
 		misplaced := inWrongGroup(request.Object, gvk)
 		if misplaced == nil {
 			misplaced = inBuiltInGroup(gvk)

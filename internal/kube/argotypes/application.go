@@ -18,6 +18,7 @@ const (
 	integerOrText plain = "an integer or a string"
 	anyMap        plain = "a map"
 	anyList       plain = "a list"
+	anything      plain = "any value"
 )
 
 // fields is a map with known fields. Each key names the fields of one shape, with spaces between them, and with "!"

@@ -7,6 +7,7 @@ func applicationSet() fields {
 	// The CRD leaves a matrix or a merge unchecked if it is inside another.
 	nested := generators(template)
 	generator := maps.Clone(nested)
+	nested["matrix merge"] = anything
 	generator["matrix"] = fields{"generators!": listOf{nested}, "template": template}
 	generator["merge"] = fields{"generators!": listOf{nested}, "template": template, "mergeKeys!": listOf{text}}
 	step := fields{

@@ -1,6 +1,5 @@
 // Package argotypes checks the types and the required fields of Argo CD's Applications and ApplicationSets, for repos
-// that do not have their CRDs. It passes over an unknown field, which another version of Argo CD may have, unless
-// that looks misspelt or misplaced.
+// that do not have their CRDs. The tables have the fields of every version of Argo CD that we know.
 package argotypes
 
 import (
@@ -33,12 +32,14 @@ func Covers(apiVersion, kind string) bool {
 // Problems returns the values of the wrong type and the missing fields, for which the API server refuses the object,
 // and the fields that it drops. It returns nil for a kind that is not covered.
 // A field that is null counts as absent, because the API server drops it.
-func Problems(object map[string]any) []dryrun.Problem {
+//
+// A newer Argo CD may have further fields. So unless isVersionKnown is set, an unknown field counts only if it looks misspelt or misplaced.
+func Problems(object map[string]any, isVersionKnown bool) []dryrun.Problem {
 	kind := kubefields.NestedString(object, "kind")
 	if !Covers(kubefields.NestedString(object, "apiVersion"), kind) {
 		return nil
 	}
-	c := checker{required: true, templated: kind == setKind}
+	c := checker{required: true, templated: kind == setKind, isVersionKnown: isVersionKnown}
 	if kind == setKind {
 		return c.run(object, applicationSet())
 	}
@@ -54,6 +55,7 @@ func WrongTypes(object map[string]any) []dryrun.Problem {
 type checker struct {
 	// required is true if missing fields are reported, and templated is true for an ApplicationSet.
 	required, templated bool
+	isVersionKnown      bool
 	problems            []dryrun.Problem
 }
 
@@ -112,6 +114,8 @@ func (c *checker) checkFields(object map[string]any, names string, want shape, a
 
 func matches(value any, want plain) bool {
 	switch want {
+	case anything:
+		return true
 	case integer:
 		return isInteger(value)
 	case integerOrText:

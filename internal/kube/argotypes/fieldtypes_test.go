@@ -50,7 +50,7 @@ func TestProblems(t *testing.T) {
 		"OtherAPI":  {"other projects have Applications too", "apiVersion: app.k8s.io/v1beta1\nkind: Application\nspec: 1", nil},
 	} {
 		var got []string
-		for _, p := range argotypes.Problems(fixture.Tree(t, c.object)) {
+		for _, p := range argotypes.Problems(fixture.Tree(t, c.object), false) {
 			got = append(got, fmt.Sprintf("%s: %s; %s", p.At, p.Message, p.Next))
 		}
 		if diff := cmp.Diff(c.want, got); diff != "" {
@@ -59,11 +59,28 @@ func TestProblems(t *testing.T) {
 	}
 }
 
+func TestUnknownFields(t *testing.T) {
+	type counts struct{ IfAssumed, IfKnown int }
+	for name, c := range map[string]struct {
+		object string
+		want   counts
+	}{
+		"a field of the set in its template": {set("", "syncPolicy: {preserveResourcesOnDeletion: true}"), counts{1, 1}},
+		"one that resembles no other":        {application("source: {repoURL: u, branch: a}, syncPolicy: {serverSideApply: true}"), counts{0, 2}},
+		"one of a generator":                 {set("{git: {repoURL: u, revision: a, branch: a}}", ""), counts{0, 1}},
+		"a matrix in a matrix":               {set("{matrix: {generators: [{matrix: {a: b}}, {merge: {a: b}}]}}", ""), counts{}},
+		"free values":                        {application("source: {repoURL: u, helm: {valuesObject: {a: b}}}") + "\nstatus: {a: b}", counts{}},
+	} {
+		object := fixture.Tree(t, c.object)
+		fixture.Same(t, name, counts{len(argotypes.Problems(object, false)), len(argotypes.Problems(object, true))}, c.want)
+	}
+}
+
 func TestNumbers(t *testing.T) {
 	object := fixture.Tree(t, application(""))
 	for number, want := range map[any]int{int64(3): 0, 3.0: 0, json.Number("3"): 0, json.Number("3.0"): 0, 3.5: 1, json.Number("3.5"): 1} {
 		kubefields.NestedMap(object, "spec")["revisionHistoryLimit"] = number
-		if got := argotypes.Problems(object); len(got) != want {
+		if got := argotypes.Problems(object, false); len(got) != want {
 			t.Errorf("%T %v has the problems %v, want %d", number, number, got, want)
 		}
 	}

@@ -10,8 +10,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// checkUnknown reports the unknown fields of a map that resemble one of its own, or that belong to another level of an
-// Application's spec.
+// checkUnknown reports the unknown fields of a map that resemble one of its own, or that belong to another level of the
+// spec. If the version of Argo CD is known, it reports the others too.
 func (c *checker) checkUnknown(object map[string]any, want fields, at values.Path) {
 	isMetadata := len(at) > 0 && at[len(at)-1].Key == "metadata"
 	if len(at) == 0 || isMetadata { // The tables have only some of their fields.
@@ -27,7 +27,10 @@ func (c *checker) checkUnknown(object map[string]any, want fields, at values.Pat
 		if home := homeOf(key); home != "" {
 			problem.Next = finding.Prose("in an Application, it belongs below " + home)
 		}
-		if problem.Next != "" {
+		if home := homeInSet(key); home != "" {
+			problem.Next = finding.Prose("only an ApplicationSet has it, below its own " + home)
+		}
+		if problem.Next != "" || c.isVersionKnown {
 			c.problems = append(c.problems, problem)
 		}
 	}
@@ -58,6 +61,17 @@ func homeOf(key string) string {
 		return "spec.source.directory"
 	case "finalizers":
 		return "metadata"
+	}
+	return ""
+}
+
+// homeInSet is like homeOf for the fields of an ApplicationSet that people put into its template, or into an Application.
+func homeInSet(key string) string {
+	switch key {
+	case "preserveResourcesOnDeletion", "applicationsSync":
+		return "spec.syncPolicy"
+	case "goTemplate", "goTemplateOptions", "templatePatch", "ignoreApplicationDifferences", "preservedFields":
+		return "spec"
 	}
 	return ""
 }

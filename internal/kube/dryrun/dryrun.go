@@ -35,6 +35,8 @@ type Request struct {
 	// KubeVersion is the version of the cluster, such as 1.33.2. If it is empty, an API version is refused only if no
 	// supported Kubernetes serves it.
 	KubeVersion string
+	// IsArgoCDKnown is true if the version of Argo CD is not just assumed, so that it is certain which fields its kinds have.
+	IsArgoCDKnown bool
 	// Definitions finds the CRDs of a custom resource. It may be nil.
 	Definitions Definitions
 }

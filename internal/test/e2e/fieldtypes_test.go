@@ -64,7 +64,7 @@ func TestArgoFieldTypes(t *testing.T) {
 			for _, value := range []any{nil, "text", true, int64(3), 3.5, []any{}, map[string]any{}, smallestValue(field.schema)} {
 				tried++
 				object := field.wrap(value)
-				problems := argotypes.Problems(object)
+				problems := argotypes.Problems(object, true)
 				refused := len(problems) > 0
 				if refused != field.refuses(value) || refused && !problems[0].At.HasPrefix(field.at) {
 					t.Errorf("%s with %s: %#v has the problems %v", kind, field.at, value, problems)
