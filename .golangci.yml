@@ -93,7 +93,7 @@ linters:
           files: [*all, "!**/internal/model/manifest/*.go", "!**/internal/model/syncrules/*.go"]
           deny: [{pkg: github.com/argoproj/argo-cd/gitops-engine/v3, desc: *confined}]
         oci:
-          files: [*all, "!**/internal/render/chart/*.go"]
+          files: [*all, "!**/internal/render/chart/*.go", "!**/internal/render/registry/*.go"]
           deny: [{pkg: oras.land/oras-go, desc: *confined}, {pkg: github.com/opencontainers/image-spec, desc: *confined}]
         go-git:
           files:

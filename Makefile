@@ -1,4 +1,4 @@
-# What a machine needs: Go, git and make; redis-server for Argo CD, and Chromium for test-e2e. Some targets need the programs of hack/tools.sh.
+# What a machine needs: Go, git and make; redis-server for Argo CD, docker-registry for test-all, and Chromium for test-e2e. Some targets need the programs of hack/tools.sh.
 # Everything else is fetched as Go modules, on the first use of a target.
 
 include release.env
@@ -13,6 +13,9 @@ VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
 # are the flags of a release. With -trimpath, the build cache also serves other clones.
 export GOFLAGS := $(sort $(shell $(GO) env GOFLAGS) -trimpath)
 export CGO_ENABLED := 0
+
+# A built plugin that a test or a demo runs asks no registry for an image.
+export KUBECTL_APL_REGISTRIES := none
 
 # .cache links to a folder that all clones share. Each tool's name holds its version, so clones cannot disagree on one.
 TOOLS ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/kubectl-apl-tools

@@ -56,6 +56,7 @@ var commands = map[string]func(ts *testscript.TestScript, neg bool, args []strin
 	"migrate":      migrateRecorded,
 	"paste":        paste,
 	"platform":     platform,
+	"registry":     startRegistry,
 	"replace":      replace,
 	"same-data":    sameData,
 	"terminal":     terminal,

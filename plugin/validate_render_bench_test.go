@@ -18,7 +18,7 @@ import (
 func cpuOf(b *testing.B, program string, args ...string) ([]byte, time.Duration) {
 	b.Helper()
 	cmd := exec.CommandContext(b.Context(), program, args...)
-	cmd.Env = []string{"HOME=" + b.TempDir(), "PATH=" + os.Getenv("PATH")}
+	cmd.Env = []string{"HOME=" + b.TempDir(), "PATH=" + os.Getenv("PATH"), "KUBECTL_APL_REGISTRIES=none"}
 	out, err := cmd.Output()
 	if err != nil {
 		b.Fatalf("%s %v: %v; run make bench\n%.2000s", program, args, err, out)

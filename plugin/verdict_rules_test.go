@@ -41,6 +41,7 @@ func ruleTests() map[string]ruleTest {
 		"entry-unmatched":       {test: ofGate + "TestEntryWithoutEffect"},
 		"rolling-sync-stalls":   {test: ofGate + "TestStepsOfARollingSync"},
 		"platform-downgrade":    {test: "internal/preview/operator_test.go TestDowngradeOfPlatform"},
+		"image-missing":         {test: "testdata/script/image_missing.txtar"},
 		"value-emptied":         {test: "internal/preview/printed_values_test.go TestEmptiedValues"},
 
 		"unknown-key":      {test: ofValidate, twin: "key-without-effect"},

@@ -58,10 +58,12 @@ jobs:
       - uses: ./.github/actions/setup
         with:
           job: ${{ matrix.step }}
-      - if: matrix.step == 'test-release' || matrix.step == 'test-argocd' || startsWith(matrix.step, 'test-e2e')
+      - if: matrix.step == 'test-all' || matrix.step == 'test-release' || matrix.step == 'test-argocd' || startsWith(matrix.step, 'test-e2e')
         run: sudo apt-get update -q
       - if: matrix.step == 'test-argocd' || startsWith(matrix.step, 'test-e2e')
         run: sudo apt-get install -qy --no-install-recommends redis-server
+      - if: matrix.step == 'test-all'
+        run: sudo apt-get install -qy --no-install-recommends docker-registry
       - run: make ci CI_STEPS="$STEP"
         env:
           STEP: ${{ matrix.step }}

@@ -52,7 +52,10 @@ func run() int {
 	self, _ := os.Executable()        // empty if the system does not know it
 	return plugin.Main(ctx, cli.Arguments(os.Args),
 		cli.Streams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr},
-		cli.Env{Lookup: os.LookupEnv, Now: time.Now, Version: binaryVersion(build), Build: build, Executable: self, CompletionTime: completionTime})
+		cli.Env{
+			Lookup: os.LookupEnv, Now: time.Now, Version: binaryVersion(build), Build: build, Executable: self, CompletionTime: completionTime,
+			Registries: []string{"*"},
+		})
 }
 
 func binaryVersion(build *debug.BuildInfo) string {

@@ -127,6 +127,7 @@ func newMachine(t *testing.T) *machine {
 	home := t.TempDir()
 	m := &machine{t, []string{
 		"PATH=" + os.Getenv("PATH"), "HOME=" + home, "TMPDIR=" + t.TempDir(), "GIT_CONFIG_NOSYSTEM=1", "GOPROXY=off",
+		"KUBECTL_APL_REGISTRIES=none",
 		"GIT_AUTHOR_NAME=Test", "GIT_AUTHOR_EMAIL=test@example.test", "GIT_COMMITTER_NAME=Test", "GIT_COMMITTER_EMAIL=test@example.test",
 	}}
 	m.exits(0, home, "go", "telemetry", "off") // No environment variable does this.

@@ -11,7 +11,7 @@ trap 'exit 143' HUP PIPE TERM
 unset GIT_DIR GIT_WORK_TREE GIT_INDEX_FILE GIT_OBJECT_DIRECTORY GIT_COMMON_DIR GIT_NAMESPACE
 export HOME="$tmp/home" XDG_CONFIG_HOME="$tmp/home/.config" GIT_CONFIG_GLOBAL="$tmp/home/.gitconfig" GIT_CONFIG_NOSYSTEM=1
 unset XDG_CACHE_HOME XDG_STATE_HOME
-export GIT_PAGER=cat LC_ALL=C TZ=UTC COLUMNS=120
+export GIT_PAGER=cat LC_ALL=C TZ=UTC COLUMNS=120 KUBECTL_APL_REGISTRIES=none
 # The author is known from the environment only, and the dates are fixed, so that every run shows the same.
 export GIT_AUTHOR_NAME=Demo GIT_AUTHOR_EMAIL=demo@example.test
 export GIT_COMMITTER_NAME=Demo GIT_COMMITTER_EMAIL=demo@example.test

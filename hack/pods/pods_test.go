@@ -121,7 +121,7 @@ func startPlatform(t *testing.T) *platform {
 		t.Fatal(err)
 	}
 	p := &platform{t: t, dir: t.TempDir()}
-	p.env = append(os.Environ(), "REPO="+repo, "XDG_STATE_HOME="+t.TempDir(), "XDG_CACHE_HOME="+t.TempDir(),
+	p.env = append(os.Environ(), "REPO="+repo, "XDG_STATE_HOME="+t.TempDir(), "XDG_CACHE_HOME="+t.TempDir(), "KUBECTL_APL_REGISTRIES=none",
 		"GIT_CONFIG_GLOBAL="+os.DevNull, "GIT_CONFIG_NOSYSTEM=1", "GIT_AUTHOR_NAME=Ada", "GIT_AUTHOR_EMAIL=ada@example.test",
 		"GIT_COMMITTER_NAME=Ada", "GIT_COMMITTER_EMAIL=ada@example.test")
 	const namespaces = "argocd otomi apl-operator apl-secrets apl-controller apl-webhook apl-submissions"

@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/synced"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/registry"
 )
 
 // Write controls how a workflow writes its plan. The zero value commits it without pushing.
@@ -22,6 +23,8 @@ type Write struct {
 	// Wait waits after the push, for at most Timeout, until Argo CD has synced the changed apps.
 	Wait    bool
 	Timeout time.Duration
+	// Registries is asked for the new images of an edit before it is written. It may be nil.
+	Registries *registry.Images
 }
 
 // Status is the result of writing a plan to git.

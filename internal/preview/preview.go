@@ -28,6 +28,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/settingschange"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/registry"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/runner"
 )
 
@@ -75,6 +76,8 @@ type Request struct {
 	History func() *filelog.Log
 	// Server judges the added and changed objects.
 	Server dryrun.Server
+	// Registries is asked whether the new images exist. If it is nil, they are not checked.
+	Registries *registry.Images
 	// LongNames gives apps of one name the longer ones of graph.UseLongNames.
 	LongNames bool
 	// Inspect is called with all pairs, once those that differ are rendered. It may be nil.
@@ -226,12 +229,13 @@ func compareSides(ctx context.Context, repo *source.Repo, changed *changeset.Cha
 	if request.described != nil {
 		request.described(request, found, pairs, descriptions, judge.Definitions)
 	}
+	imageNotes := checkImages(ctx, request.Registries, descriptions)
 	report := request.startReport(found, others, d.witnesses)
 	report.Apps = append(report.Apps, entries(descriptions)...)
 	if len(request.Apps) == 0 {
 		report.Apps = append(report.Apps, unread...)
 	}
-	report.Notes = slices.Concat(request.versionNotes(), branchNotes(apps, pairs, descriptions))
+	report.Notes = slices.Concat(request.versionNotes(), branchNotes(apps, pairs, descriptions), imageNotes)
 	operated.addTo(report, pairs)
 	excuseRootCharts(apps, report, pairs)
 	reportClusters(apps, report, pairs, comparisons)

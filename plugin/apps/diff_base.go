@@ -77,6 +77,7 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 	}
 	p.request.FetchFor = p.request.Apps
 	p.request.Manifests = o.View().ShowsWholeChanges()
+	p.request.Registries = o.charts.Registries(false)
 	result, err := o.checkChange(ctx, p)
 	if err != nil {
 		return o.repoOptions().orMissingCharts(ctx, p.request.Apps, err)

@@ -50,6 +50,7 @@ func (o *valuesOptions) editRequest() appedit.EditRequest {
 	request.Mark = o.mark        // an extra last line for the commit message
 	request.Command = o.identity // lets a later run recognize that it repeats this edit
 	request.AllowImmutable = o.allowImmutable
+	request.Write.Registries = o.charts.Registries(o.Push)
 	request.Write.DryRun = !o.apply
 	return request
 }

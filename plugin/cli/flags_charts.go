@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/schema"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/registry"
 )
 
 // ChartFlags select the sources of charts.
@@ -24,6 +25,8 @@ type ChartFlags struct {
 	// hostsOf is --fetch-hosts-of, and hosts its result. That is nil unless it limits the fetching.
 	hostsOf string
 	Hosts   source.Hosts
+	// registries is the result of Registries, which has one limit of time for the whole run.
+	registries *registry.Images
 }
 
 // Add adds the chart flags. The fetches argument tells whether the command fetches charts by default.

@@ -31,6 +31,9 @@ type Env struct {
 	Executable string
 	// CompletionTime limits how long a shell waits for completions. Zero means no limit.
 	CompletionTime time.Duration
+	// Registries holds patterns of the hosts that may be asked for images. By default there are none, so a test asks only the registry
+	// that it names in RegistriesVariable.
+	Registries []string
 	// Args holds the arguments as they were typed, since parsing loses their order. Main sets it.
 	Args []string
 }

@@ -150,6 +150,7 @@ func (e *Edits) compare(ctx context.Context, repo Repo, request EditRequest, bas
 	}
 	options, known := repo.preview(ctx, repo, e.Apps, base != "")
 	known.Manifests = request.Manifests
+	known.Registries = request.Write.Registries
 	known.KeysChecked = true
 	if base != "" { // The edit has searched only its own values for secrets.
 		known.SecretChecks = e.Apps[0].After.Checks

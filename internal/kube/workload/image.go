@@ -1,6 +1,7 @@
 package workload
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/distribution/reference"
@@ -40,6 +41,9 @@ func (i Image) String() string { return phrase.Join("@", phrase.Join(":", i.Name
 func (i Image) Version() string {
 	return strings.TrimPrefix(strings.TrimPrefix(i.String(), i.Name), ":")
 }
+
+// PulledVersion returns the digest or the tag by which a node pulls the image.
+func (i Image) PulledVersion() string { return cmp.Or(i.Digest, i.Tag, "latest") }
 
 // Repository returns the same text for each spelling of the image's name.
 func (i Image) Repository() string {

@@ -24,3 +24,11 @@ func CheckRedirect(req *http.Request, via []*http.Request) error {
 	}
 	return nil
 }
+
+// DropForeignChallenge removes the demand for a login from a response, if a redirect has led to another host. oras would answer it with
+// the login of the first host.
+func DropForeignChallenge(request *http.Request, response *http.Response) {
+	if last := response.Request; last != nil && last.URL.Host != request.URL.Host {
+		response.Header.Del("WWW-Authenticate")
+	}
+}

@@ -13,9 +13,9 @@ import (
 	"helm.sh/helm/v3/pkg/cli"
 	"helm.sh/helm/v3/pkg/repo"
 	"oras.land/oras-go/v2/registry/remote/auth"
-	"oras.land/oras-go/v2/registry/remote/credentials"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/registry"
 )
 
 // helmConfig holds the paths of Helm's credential files.
@@ -106,13 +106,8 @@ func (h helmConfig) registryLogin(policy fetch.Trust, host string, user *url.Use
 	if !policy.Allows(ociScheme + host) {
 		return auth.StaticCredential(host, auth.EmptyCredential), nil
 	}
-	options := credentials.StoreOptions{DetectDefaultNativeStore: true}
-	store, err := credentials.NewStore(h.registry, options)
-	if err != nil {
-		return nil, fmt.Errorf("read Helm's %s: invalid registry credentials file", h.registry)
-	}
-	if docker, err := credentials.NewStoreFromDocker(options); err == nil {
-		return credentials.Credential(credentials.NewStoreWithFallbacks(store, docker)), nil
-	}
-	return credentials.Credential(store), nil
+	return registry.Logins(h.registry)
 }
+
+// RegistryLogins returns the file in which helm registry login saves credentials.
+func RegistryLogins() string { return defaultHelmConfig().registry }

@@ -43,8 +43,8 @@ func bounded(ctx context.Context, policy fetch.Trust, client *http.Client, limit
 		if err != nil {
 			return nil, err
 		}
-		if last := response.Request; policy.Limited() && last != nil && last.URL.Host != request.URL.Host {
-			response.Header.Del("WWW-Authenticate") // oras would answer it with the login of the first host
+		if policy.Limited() {
+			fetch.DropForeignChallenge(request, response)
 		}
 		response.Body = http.MaxBytesReader(nil, response.Body, limit)
 		return response, nil

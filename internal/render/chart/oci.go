@@ -3,20 +3,19 @@ package chart
 import (
 	"context"
 	"fmt"
-	"net"
 	"net/http"
-	"net/url"
 	"os"
 	"strings"
 	"sync/atomic"
 
 	"github.com/Masterminds/semver/v3"
 	oci "github.com/opencontainers/image-spec/specs-go/v1"
-	"helm.sh/helm/v4/pkg/registry"
+	helmregistry "helm.sh/helm/v4/pkg/registry"
 	"oras.land/oras-go/v2"
 	"oras.land/oras-go/v2/registry/remote"
 	"oras.land/oras-go/v2/registry/remote/auth"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/render/registry"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -41,10 +40,9 @@ func (s *Store) fromRegistry(ctx context.Context, source reference) (resolved, e
 		return resolved{}, err
 	}
 	repository.Client = client
-	options := []registry.ClientOption{registry.ClientOptAuthorizer(*client), registry.ClientOptCredentialsFile(os.DevNull)}
-	host := (&url.URL{Host: repository.Reference.Registry}).Hostname()
-	if host == "localhost" || net.ParseIP(host).IsLoopback() { // like Docker, use no TLS for a local registry
-		repository.PlainHTTP, options = true, append(options, registry.ClientOptPlainHTTP())
+	options := []helmregistry.ClientOption{helmregistry.ClientOptAuthorizer(*client), helmregistry.ClientOptCredentialsFile(os.DevNull)}
+	if registry.IsLocal(repository.Reference.Registry) {
+		repository.PlainHTTP, options = true, append(options, helmregistry.ClientOptPlainHTTP())
 	}
 	manifest, err := findTag(ctx, repository, source)
 	if err != nil {
@@ -69,8 +67,8 @@ func (s *Store) fromRegistry(ctx context.Context, source reference) (resolved, e
 }
 
 // pull returns the single content layer, and reports whether it is a Helm chart package.
-func pull(address string, options []registry.ClientOption) (data []byte, isChart bool, err error) {
-	client, err := registry.NewClient(options...)
+func pull(address string, options []helmregistry.ClientOption) (data []byte, isChart bool, err error) {
+	client, err := helmregistry.NewClient(options...)
 	if err != nil {
 		return nil, false, err
 	}
@@ -84,7 +82,7 @@ func pull(address string, options []registry.ClientOption) (data []byte, isChart
 		}
 		return nil
 	}
-	pulled, err := client.Generic().PullGeneric(address, registry.GenericPullOptions{PreCopy: limit})
+	pulled, err := client.Generic().PullGeneric(address, helmregistry.GenericPullOptions{PreCopy: limit})
 	if err != nil {
 		return nil, false, err
 	}
@@ -92,7 +90,7 @@ func pull(address string, options []registry.ClientOption) (data []byte, isChart
 		return nil, false, fmt.Errorf("%w: the manifest has %d content layers, expected 1", ErrUnfit, n)
 	}
 	layer := pulled.Descriptors[0]
-	isChart = layer.MediaType == registry.ChartLayerMediaType || layer.MediaType == registry.LegacyChartLayerMediaType
+	isChart = layer.MediaType == helmregistry.ChartLayerMediaType || layer.MediaType == helmregistry.LegacyChartLayerMediaType
 	data, err = client.Generic().GetDescriptorData(pulled.MemoryStore, layer)
 	return data, isChart, err
 }

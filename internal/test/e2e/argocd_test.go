@@ -75,7 +75,7 @@ func startArgoCD(t *testing.T, env ...string) *argoCD {
 	home := t.TempDir()
 	a.env = []string{
 		"PATH=" + assets + string(os.PathListSeparator) + os.Getenv("PATH"),
-		"HOME=" + home, "TMPDIR=" + home, "KUBECONFIG=" + kubeconfig, "GIT_CONFIG_NOSYSTEM=1",
+		"HOME=" + home, "TMPDIR=" + home, "KUBECONFIG=" + kubeconfig, "GIT_CONFIG_NOSYSTEM=1", "KUBECTL_APL_REGISTRIES=none",
 		"GIT_AUTHOR_NAME=e2e", "GIT_AUTHOR_EMAIL=e2e@example.test", "GIT_COMMITTER_NAME=e2e", "GIT_COMMITTER_EMAIL=e2e@example.test",
 		"GOGC=400",                    // It saves CPU time.
 		"ARGOCD_FAKE_IN_CLUSTER=true", // the in-cluster address then means KUBECONFIG

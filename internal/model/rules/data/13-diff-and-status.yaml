@@ -487,6 +487,19 @@ rules:
     - {name: DB_URL, value: "postgres://$(DB_HOST)/shop"}
     - {name: DB_HOST, value: db}
 
+- id: image-missing
+  severity: warning
+  class: futile
+  meaning: the registry does not have a new image
+  cause: >-
+    The change gives an image another tag or digest. The registry serves the old image, and answers 404 for the new one, so the new pods
+    cannot start. Only the CI check and commands with `--fetch` or `--push` ask the registry.
+  fix: >-
+    Correct the tag, or publish the image first. A pipeline that commits a tag before it builds the image passes `--yes`, or lowers
+    this rule in `.apl.yaml`.
+  example: |-
+    image: registry.example.com/shop:1.1.O   # the letter O
+
 - id: replicas-reset
   severity: warning, info
   class: futile
