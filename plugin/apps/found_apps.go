@@ -1,14 +1,12 @@
 package apps
 
 import (
-	"cmp"
 	"context"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
-	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
@@ -81,23 +79,4 @@ func (o *repoOptions) openPast(ctx context.Context, names ...string) (pastApps, 
 		return pastApps{}, err
 	}
 	return pastApps{Request: releases.Request{Apps: found.Apps, Clone: clone, Detector: found.request.Detector, Warn: o.Warn}, found: found}, nil
-}
-
-// revertOf returns the git revert that takes a commit back, or "" if there is none, and a sentence about it. A revert that does harm
-// is given only if the user has agreed to that. harm is what the attempt at an edit has found, or "".
-func (o *repoOptions) revertOf(ctx context.Context, undo *releases.Undo, harm string) (command finding.Advice, note string, _ error) {
-	revert, err := undo.Revert(ctx)
-	if revert.Arguments != nil {
-		revert.Harm = cmp.Or(revert.Harm, harm)
-	}
-	if revert.Harm != "" && !o.Yes {
-		return "", "A revert of the commit would do harm: " + revert.Harm + ". To see it anyway, pass --yes to undo.", err
-	}
-	if revert.Arguments != nil {
-		command = o.Repo.Git(revert.Arguments...)
-	}
-	if revert.Harm != "" {
-		revert.Note += " It does harm: " + revert.Harm + "."
-	}
-	return command, revert.Note, err
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -170,7 +169,7 @@ func (o *historyOptions) listValues(ctx context.Context, tree *repotree.Tree, cl
 	}
 	result := read.Report(path, o.Repo.Dir)
 	result.Behind = clone.Behind(ctx)
-	result.Entries = slices.DeleteFunc(result.Entries, func(e history.Entry) bool { return e.Arrived.Before(o.earliest) })
+	result.KeepSince(o.earliest)
 	result.Entries = result.Entries[:min(o.limitOr(len(result.Entries)), len(result.Entries))]
 	return o.Finish(o.View().History(result, o.since), result, false, cli.Outcome{})
 }

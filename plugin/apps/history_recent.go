@@ -51,21 +51,23 @@ func (o *historyOptions) readRecent(ctx context.Context, limit int, found func(*
 	return recent, o.findWayBackFromRemoval(ctx, past, recent)
 }
 
-// findWayBackFromRemoval sets the git revert of the last commit if that removes an app, which then has no history of its own.
+// findWayBackFromRemoval sets the undo of the last commit if that removes an app, which then has no history of its own.
 func (o *historyOptions) findWayBackFromRemoval(ctx context.Context, past pastApps, recent *releases.Recent) error {
 	removesApp := func(effect releases.AppEffect) bool { return effect.IsRemoved }
 	if len(recent.Entries) == 0 || recent.Behind != nil || !slices.ContainsFunc(recent.Entries[0].Effects, removesApp) {
 		return nil
 	}
-	undo, err := releases.FindUndo(ctx, past.Request, releases.Selection{OnlyAddOns: o.ArgoRoot == ""})
+	last, err := releases.FindUndo(ctx, past.Request, releases.Selection{OnlyAddOns: o.ArgoRoot == ""})
 	if errors.As(err, new(releases.NotLastError)) {
 		return nil
 	}
-	if err != nil || undo == nil || undo.Commit.ID != recent.Entries[0].ID {
+	if err != nil || last == nil || last.Commit.ID != recent.Entries[0].ID {
 		return err
 	}
-	recent.Undo, recent.UndoNote, err = o.revertOf(ctx, undo, "")
-	return err
+	way := o.wayBack(ctx, past, last)
+	recent.Undo = way.Command
+	recent.UndoNote = way.Note
+	return ctx.Err()
 }
 
 // listRecentOfPlatform lists the latest commits of all apps of a values repo, with its add-ons.
@@ -80,7 +82,7 @@ func (o *historyOptions) listRecentOfPlatform(ctx context.Context, tree *repotre
 		return err
 	}
 	files.Helm = o.OfflineHelm(ctx)
-	ofPlatform, err := clone.Recent(ctx, files, o.earliest, limit)
+	ofPlatform, preceding, err := clone.Recent(ctx, files, o.earliest, limit)
 	if err != nil {
 		return err
 	}
@@ -92,11 +94,13 @@ func (o *historyOptions) listRecentOfPlatform(ctx context.Context, tree *repotre
 		}
 	}
 	recent.Join(ctx, clone, ofPlatform, limit)
+	recent.NotePreceding(preceding)
 	r := o.View().EndOfRecent(recent, limit, o.since)
 	if len(recent.Entries) > 0 {
-		next := r.Next
+		end := r
 		r = o.View().RecentEntries(recent, 0)
-		r.Next = next
+		r.Remarks = end.Remarks
+		r.Next = end.Next
 	}
 	return o.Finish(r, recent, false, cli.Outcome{})
 }

@@ -3,10 +3,9 @@ package apps
 import (
 	"context"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/undo"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
@@ -42,7 +41,7 @@ func (o *historyOptions) listReleases(ctx context.Context, args []string) error 
 	if err != nil {
 		return err
 	}
-	if err := o.findWayBack(ctx, read); err != nil {
+	if err := o.findWayBack(ctx, past, read); err != nil {
 		return err
 	}
 	if !o.HumanReadable() {
@@ -51,46 +50,29 @@ func (o *historyOptions) listReleases(ctx context.Context, args []string) error 
 	return o.Print(o.View().EndOfReleases(read, request.Limit, o.since), false)
 }
 
-// findWayBack sets the command that takes back the last change. It tries the undo first, and offers git revert if that fails.
-func (o *historyOptions) findWayBack(ctx context.Context, h *releases.History) (err error) {
+// findWayBack sets the command that takes back the last change.
+func (o *historyOptions) findWayBack(ctx context.Context, past pastApps, h *releases.History) error {
 	if h.Last == nil {
 		return nil
 	}
-	o.Streams.Busy(ctx, "trying the way back")
-	undone, isTried := o.tryUndo(ctx, h.Last)
-	if !isTried || undone.NeedsRevert() {
+	way := o.wayBack(ctx, past, h.Last)
+	h.Undo = way.Command
+	h.UndoNote = way.Note
+	if !way.Writes {
 		h.GoBack = ""
-		h.Undo, h.UndoNote, err = o.revertOf(ctx, h.Last, undone.Harm)
-		return err
 	}
-	h.Undo = history.UndoCommand(h.Last.Commit.ID, h.Last.Names())
-	switch d := o.Decide(undone.Brought()); {
-	case undone.Refused(), d.Answer == decision.Refuse:
-		h.Undo, h.GoBack = "", ""
-		h.UndoNote = "The last change cannot be taken back as it is, and undo says why."
-	case d.Answer == decision.Ask:
-		h.GoBack = ""
-		h.UndoNote = "That only shows the undo, which needs a consent: " + d.Causes[0].Message + "."
-	default:
-		h.Undo = h.Undo.With("--write")
-		h.UndoNote = undone.Caution
-	}
-	return nil
+	return ctx.Err()
 }
 
-// tryUndo checks the edit that takes a change back, and reports whether it could.
-func (o *historyOptions) tryUndo(ctx context.Context, undo *releases.Undo) (objects.Undone, bool) {
-	if undo.Apps[0].Obstacle != "" {
-		return objects.Undone{}, false
+// wayBack tries the undo of a change, and returns the command for it.
+func (o *historyOptions) wayBack(ctx context.Context, past pastApps, last *releases.Undo) undo.WayBack {
+	o.Streams.Busy(ctx, "trying the way back")
+	open := func(ctx context.Context, apps []string) (appedit.Repo, appedit.EditRequest, error) {
+		repo, err := o.withoutWarnings().openToRender(ctx, purpose{}, apps...)
+		var request appedit.EditRequest
+		request.Helm = repo.Helm
+		request.Write.DryRun = true
+		return repo, request, err
 	}
-	repo, err := o.withoutWarnings().openToRender(ctx, purpose{}, undo.Names()...)
-	if err != nil {
-		return objects.Undone{}, false
-	}
-	defer repo.Close()
-	request := objects.UndoRequest{Undo: undo}
-	request.Helm = repo.Helm
-	request.Write.DryRun = true
-	undone, err := objects.Undo(ctx, repo, request)
-	return undone, err == nil
+	return undo.Try(ctx, past.Clone, last, undo.Options{Open: open, Dir: o.Repo.Dir})
 }

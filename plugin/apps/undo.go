@@ -2,6 +2,7 @@ package apps
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"regexp"
 	"strings"
@@ -10,9 +11,13 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/applist"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/undo"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
@@ -28,8 +33,8 @@ func NewCmdUndo(streams cli.Streams, env cli.Env, connection *cli.Connection) *c
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "undo [APP...] [--commit ID] [--write | --push [--wait]]",
 		Short: "Take back what one commit changed",
-		Long: `Gives the fields or overrides that a commit has changed their earlier values,
-and keeps later changes. Repeat a failed undo to finish it.`,
+		Long: `Reverts one commit, checks the result like any edit, and keeps later changes.
+With APP, other apps stay as they are. Repeat a failed undo to finish it.`,
 		Example: `  # See what it takes to undo the last change
   kubectl apl undo
 
@@ -60,42 +65,73 @@ func (o *undoOptions) run(ctx context.Context, names []string) error {
 	o.Streams.Busy(ctx, "reading the history")
 	names = append(names, o.argo.apps...)
 	o.argo.apps = nil
+	request, hasOtherApps, err := o.request(ctx, names)
+	if err != nil {
+		return err
+	}
+	if hasOtherApps {
+		past, err := o.withoutWarnings().openPast(ctx, request.Apps...) // The edit prints the same warnings.
+		if err != nil {
+			return err
+		}
+		defer past.Close()
+		past.Warn = o.Warn
+		request.Past = &past.Request
+		request.Clone = past.Clone
+	}
+	result, err := undo.Prepare(ctx, request)
+	if errors.As(err, new(releases.NotLastError)) {
+		return cli.RefusalError{Cause: err}
+	}
+	if err != nil {
+		return err
+	}
+	defer result.Close()
+	return o.finish(ctx, result)
+}
+
+// request returns the request for some names, without its Past. It reports whether the repository has apps that App Platform
+// does not compute.
+func (o *undoOptions) request(ctx context.Context, names []string) (request undo.Request, hasOtherApps bool, err error) {
+	request = undo.Request{Commit: o.commit, HasFailed: o.hasFailed, Options: undo.Options{Open: o.openForUndo, Dir: o.Repo.Dir}}
+	if o.apply && !o.Yes && o.Streams.Interactive() {
+		request.Confirm = func(ctx context.Context, question string) error { return o.Streams.Confirm(ctx, question, "y", "yes") }
+	}
 	if o.IsArgoRepo(ctx) {
-		return o.undoInArgoRepo(ctx, names)
+		request.Apps, err = o.appsOfObjects(ctx, names)
+		return request, true, err
 	}
 	tree, err := cli.OpenTree(o.Repo.Dir)
 	if err != nil {
-		return err
+		return request, false, err
 	}
 	defer tree.Close()
-	return o.undoInValuesRepo(ctx, tree, names)
+	request.Clone, err = history.Open(ctx, tree.Dir)
+	if err != nil {
+		return request, false, err
+	}
+	listed, err := o.listApps(ctx, tree, names, "")
+	if err != nil {
+		return request, false, err
+	}
+	request.Overrides = &history.UndoRequest{Log: o.FileLog(tree.Dir)}
+	helm := o.OfflineHelm(ctx)
+	for _, id := range listed.files.Apps() {
+		application, _ := applist.Application(listed.files, id) // The edit reports a broken file.
+		request.Overrides.Apps = append(request.Overrides.Apps, history.RequestFor(id, application, helm))
+	}
+	if len(names) > 0 {
+		request.Overrides.Of = listed.ids
+		request.Apps = report.Distinct(listed.addOns, func(addOn argoapps.Listed) string { return addOn.App })
+	}
+	return request, inventory.HasAddOns(listed.files.Files), nil
 }
 
-// undoOverrides takes back a commit in the platform's own apps.
-func (o *undoOptions) undoOverrides(ctx context.Context, undo *history.Undo) error {
-	if err := o.confirm(ctx, undo); err != nil {
-		return err
-	}
-	repo, _, err := o.open(ctx, o.forEdit())
-	if err != nil {
-		return err
-	}
-	defer repo.Close()
-	o.describe(undo, undo.Apps())
-	edits, err := appedit.EditEach(ctx, repo, o.editsOf(undo), o.editRequest())
-	if err != nil {
-		return err
-	}
-	warnOfOverwriting(edits, undo)
-	return o.finishEdit(ctx, edits)
-}
-
-func (o *undoOptions) editsOf(undo *history.Undo) (edits []appedit.AppEdit) {
-	for _, edit := range undo.Edits {
-		edit.Request.Helm = o.Helm
-		edits = append(edits, appedit.AppEdit{App: edit.App.String(), Request: edit.Request})
-	}
-	return edits
+// openForUndo implements undo.Options.Open.
+func (o *undoOptions) openForUndo(ctx context.Context, apps []string) (appedit.Repo, appedit.EditRequest, error) {
+	o.Streams.Busy(ctx, "checking the edit")
+	repo, err := o.openToRender(ctx, o.forEdit(), apps...)
+	return repo, o.editRequest(), err
 }
 
 // hasFailed reports whether the last edit in the clone was the undo with a mark, such as "Undo 1a2b3c4d5e", and has failed.
@@ -104,51 +140,30 @@ func (o *undoOptions) hasFailed(mark string) bool {
 	return appedit.HasFailed(clone, mark)
 }
 
-// errNoChange returns the error for a selection of apps and a commit that has no change of something, such as "overrides".
-func (o *undoOptions) errNoChange(what string, names []string) error {
-	subject := phrase.Join(" of ", what, strings.Join(names, " and "))
-	noCommit := phrase.Join(" ", "no commit", o.commit)
-	return finding.Errorf("%s in this clone changes %s; %s lists its commits", noCommit, subject, finding.Command("kubectl apl history"))
-}
-
-// describe prepares the texts of an undo and stores them in o. These are the lines of the report, the commit message,
-// and the command to retry with.
-func (o *undoOptions) describe(undo *history.Undo, apps []string) {
-	commandFor := func(commit string) finding.Advice {
-		return history.UndoCommand(commit, apps).With(o.writeFlags()...)
+// finish reports an undo, and writes it with --write.
+func (o *undoOptions) finish(ctx context.Context, result *undo.Result) error {
+	if result.Refusal != "" {
+		r := o.View().Edits(result.Edits)
+		r.Verdict = fmt.Sprintf("Refused: no edit takes back %.10s: %s.", result.Commit, result.Refusal)
+		r.Next = result.Next
+		return o.Finish(r, result, true, cli.Outcome{Text: "Nothing was written."})
 	}
-	undoMark := history.UndoMark(undo.Commit.ID) // such as "Undo 1a2b3c4d5e"
-	o.identity = undoMark                        // lets a later run recognize that it repeats this undo
-	o.Retry = commandFor(undo.Commit.ID)
+	o.prepared = &result.Request
+	o.preface = result.Preface
+	o.caution = result.Caution
+	o.Retry = result.Retry.With(o.writeFlags()...)
+	o.finished = cli.Outcome{Text: result.Unchanged}
 	if o.commit == "" {
-		o.pinningFlags = []string{"--commit", fmt.Sprintf("%.10s", undo.Commit.ID)}
+		o.pinningFlags = []string{"--commit", fmt.Sprintf("%.10s", result.Commit)}
 	}
-	if undo.DoneBy != "" {
-		// An earlier run has committed this undo. This run only finishes it, for example by pushing.
+	if result.DoneBy != "" {
 		o.isFinishing = true
-		o.preface = fmt.Sprintf("Commit %.10s takes back %s already.", undo.DoneBy, undo.Commit.ID)
-		o.finished = cli.Outcome{
-			Text: fmt.Sprintf("Nothing to do: commit %.10s takes back %s already.", undo.DoneBy, undo.Commit.ID),
-			Undo: commandFor(undo.DoneBy),
-		}
-		if !o.Push {
-			o.finished.Next = history.UndoCommand(undo.Commit.ID, apps).With("--push")
-		}
-		return
+		o.finished.Undo = result.Redo.With(o.writeFlags()...)
 	}
-	if o.message == "" && appedit.IsConventional(undo.Commit.Subject) { // A hook may demand that form of the undo too.
-		o.message = "revert: " + undo.Commit.Subject
+	if result.DoneBy != "" && !o.Push {
+		o.finished.Next = result.Retry.With("--push")
 	}
-	// The commit message must name the undone commit, so that the undo can be found later.
-	if o.message == "" {
-		o.message = undoMark
-	} else {
-		o.mark = undoMark // After the text of -m, it becomes an extra last line.
-	}
-	o.preface = fmt.Sprintf("This takes back %.10s by %s: %s", undo.Commit.ID, undo.Commit.Author, undo.Commit.Subject)
-	if undo.BringsBack != "" {
-		o.caution = "This takes back an undo, so the change of " + undo.BringsBack + " comes back."
-	}
+	return o.finishEdit(ctx, result.Edits)
 }
 
 // writeFlags returns the flags of this run that control how an edit is written, for use in a suggested command.
@@ -171,26 +186,4 @@ func (o *undoOptions) writeFlags() (flags []string) {
 		flags = append(flags, "--root-app="+o.rootApp)
 	}
 	return flags
-}
-
-// confirm asks at a terminal if the last change was itself an undo, and --commit did not name it.
-func (o *undoOptions) confirm(ctx context.Context, undo *history.Undo) error {
-	takesBackAnUndo := undo.BringsBack != "" // BringsBack is the commit that the earlier undo took back.
-	isUnnamedUndo := takesBackAnUndo && o.commit == ""
-	mayAsk := o.apply && !o.Yes && o.Streams.Interactive()
-	if !isUnnamedUndo || !mayAsk {
-		return nil
-	}
-	if err := o.Streams.Confirm(ctx, "The last change was an undo. Bring back the change of "+undo.BringsBack+"? [y/N]", "y", "yes"); err != nil {
-		return fmt.Errorf("%w; nothing was written", err)
-	}
-	return nil
-}
-
-// warnOfOverwriting adds a warning to the edits if the undo also takes back later changes of the same keys.
-func warnOfOverwriting(edits *appedit.Edits, undo *history.Undo) {
-	if undo.Overwritten != nil {
-		message := "this also undoes later changes of " + phrase.List(undo.Overwritten, report.Few)
-		edits.Warn(finding.Finding{Rule: "undo-overwrites", Severity: finding.Warning, Message: message})
-	}
 }

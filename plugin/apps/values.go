@@ -48,6 +48,9 @@ type valuesOptions struct {
 	// mark and identity are the Mark and the Command of the edit.
 	mark, identity string
 
+	// prepared is the request of an edit that another package has made, or nil. It takes the place of editRequest after a rebase.
+	prepared *appedit.EditRequest
+
 	clone *gitrepo.Repo // See head.
 	// isFinishing is true if an earlier run has committed the edit. isRebased is true once the branch was rebased for it.
 	isFinishing, isRebased bool

@@ -27,7 +27,11 @@ func (o *valuesOptions) finishEarlier(ctx context.Context, apps []string) error 
 	}
 	defer repo.Close()
 	o.Streams.Busy(ctx, "checking the edit")
-	edits, err := appedit.FinishEdit(ctx, repo, apps, o.editRequest())
+	request := o.editRequest()
+	if o.prepared != nil {
+		request = *o.prepared
+	}
+	edits, err := appedit.FinishEdit(ctx, repo, apps, request)
 	if err != nil {
 		return err
 	}

@@ -40,6 +40,11 @@ func FirstOutgoing(ctx context.Context, repo *gitrepo.Repo) (*Leak, error) {
 	if err != nil || len(commits) == 0 {
 		return nil, err
 	}
+	return FirstIn(ctx, repo, commits)
+}
+
+// FirstIn is like FirstOutgoing for some commits, of which the oldest comes first.
+func FirstIn(ctx context.Context, repo *gitrepo.Repo, commits []gitrepo.Outgoing) (*Leak, error) {
 	s := outgoingScan{repo: repo, detector: secret.New()}
 	s.settings = s.settingsAt(ctx, commits[len(commits)-1].ID)
 	if published := commits[0].Parents[0]; published != "" {

@@ -31,24 +31,33 @@ func AskedOfApps(names []string) Asked {
 
 // askedIn evaluates a command on the files of a commit.
 func (r Repo) askedIn(ctx context.Context, commit string, asked Asked) (map[string]string, error) {
-	past := r.Whole()
-	sides, err := source.OpenRebased(ctx, past.previewOptions(past), commit, commit)
+	past, err := r.at(ctx, r.Whole().previewOptions(r), commit)
 	if err != nil {
 		return nil, err
 	}
+	defer past.CloseApps()
+	return asked(ctx, past)
+}
+
+// at returns the repo with the files of a commit. The caller must call CloseApps.
+func (r Repo) at(ctx context.Context, options source.Options, commit string) (Repo, error) {
+	sides, err := source.OpenRebased(ctx, options, commit, commit)
+	if err != nil {
+		return Repo{}, err
+	}
+	past := r.Whole()
 	past.Tree = r.Tree.WithFiles(sides.Work.Tree)
 	past.Head = nil
 	past.Deps.Warn = func(string, ...any) {} // The first evaluation has printed the warnings.
 	past.Source, err = past.reopen(ctx, past, sides)
 	if err != nil {
-		return nil, err
+		return Repo{}, err
 	}
-	defer past.CloseApps()
 	narrowed, err := past.Only(r.narrowedTo)
 	if err != nil {
-		return nil, err
+		past.CloseApps()
 	}
-	return asked(ctx, narrowed)
+	return narrowed, err
 }
 
 // whyOtherRequest says how a command differs on a later commit from what it was on the commit for which its edit was made. It

@@ -42,6 +42,12 @@ type EditRequest struct {
 	Manifests bool
 	// AllowImmutable accepts an edit for which objects have to be created again.
 	AllowImmutable bool
+	// IsUndo is true if the edit takes a commit back. The cluster may never have got that commit's change of an immutable field.
+	IsUndo bool
+	// Revert holds the files of an undo that are written together with the edits. It can be nil.
+	Revert *Revert
+	// WhyNotMeant says why the edit must not be pushed on top of a commit that the user has not seen, or returns "". It can be nil.
+	WhyNotMeant func(ctx context.Context, parent string) (string, error)
 }
 
 // EditResult is the edit of one app, which is checked but not written.
@@ -61,6 +67,8 @@ type EditResult struct {
 	Notes      []string     `json:"notes,omitempty"`
 	// Overridden holds the lines of lower files whose values an accepted edit overrides, outside a values repo.
 	Overridden []linesearch.Source `json:"overridden,omitempty"`
+	// Reverted holds the files that an undo gives their earlier lines. Only the first app of the undo has them.
+	Reverted []RevertedFile `json:"reverted,omitempty"`
 
 	// Changes is true if the edit is accepted and changes a file. Sets is false if it only removes keys.
 	Changes bool `json:"-"`
@@ -95,6 +103,8 @@ type EditResult struct {
 	checkFindingCount int
 	// isForUpgrade is true if the edit was checked against the chart that the app waits for.
 	isForUpgrade bool
+	// isRevert is true for an app of a Revert. Such an app is not loaded, and has no Argo if the work tree lacks it.
+	isRevert bool
 }
 
 // EditedFile is a file with the lines that an edit adds and removes.

@@ -30,6 +30,8 @@ type Edits struct {
 	NeedsNewObjects bool `json:"-"`
 	// FinishesEarlier is true if an earlier run of the command has committed the edit, and has failed after that.
 	FinishesEarlier bool `json:"-"`
+	// SharedFiles holds the reverted files that change an app which a Revert has to keep. Such an edit is refused.
+	SharedFiles []string `json:"-"`
 	// Override writes the edit, once it has a RootApp.
 	Override OverrideRequest `json:"-"`
 
@@ -40,6 +42,8 @@ type Edits struct {
 	allowsImmutable bool
 	// hasEarlierCommits is true if the Effect includes earlier commits, which the push publishes too.
 	hasEarlierCommits bool
+	// upstream is the branch that the Effect then starts at.
+	upstream string
 }
 
 // UnreadKey is an edited key that an app's chart does not read.
@@ -134,7 +138,7 @@ type batch struct {
 }
 
 func newEdits(request EditRequest) *Edits {
-	override := OverrideRequest{Write: request.Write, Command: request.Command}
+	override := OverrideRequest{Write: request.Write, Command: request.Command, whyNotMeant: request.WhyNotMeant}
 	return &Edits{APIVersion: finding.APIVersion, Kind: "Edits", Apps: []*EditResult{}, Override: override, allowsImmutable: request.AllowImmutable}
 }
 
@@ -168,6 +172,13 @@ func (r Repo) editAll(ctx context.Context, plans []plannedEdit, request EditRequ
 		}
 	}
 	edits.texts = all.texts
+	if revert := request.Revert; revert != nil && (len(plans) > 0 || !revert.needsEdits) {
+		reverted, err := r.revertedApps(ctx, request)
+		if err != nil {
+			return nil, err
+		}
+		edits.Apps = slices.Concat(reverted, edits.Apps)
+	}
 	joinFiles(edits.Apps)
 	if len(edits.Apps) == 0 {
 		return edits, nil
@@ -179,7 +190,7 @@ func (r Repo) editAll(ctx context.Context, plans []plannedEdit, request EditRequ
 	if err := edits.preview(ctx, r, request); err != nil {
 		return nil, err
 	}
-	for _, edited := range edits.Apps {
+	for _, edited := range edits.loaded() {
 		r.warnIfWaiting(edited, request)
 	}
 	edits.Override.Message = phrase.Join("\n\n", edits.message(request), request.Mark)
@@ -270,13 +281,14 @@ func (e *Edits) preview(ctx context.Context, repo Repo, request EditRequest) err
 	if err != nil {
 		return err
 	}
+	e.upstream = base
 	e.hasEarlierCommits = base != ""
 	e.Override.repeatsPush = e.hasEarlierCommits && isUnpushedEdit(ctx, repo.Head, request.Command)
 	hasEffect := e.ChangesValues() || e.hasEarlierCommits
 	if e.Refused() || !hasEffect {
 		return nil
 	}
-	e.Effect, err = e.effect(ctx, repo, request, base)
+	e.Effect, err = e.effectOf(ctx, repo, request, base)
 	if err != nil {
 		return err
 	}
@@ -287,9 +299,16 @@ func (e *Edits) preview(ctx context.Context, repo Repo, request EditRequest) err
 		e.Effect = nil
 		return ctx.Err()
 	}
+	allowsImmutable := request.AllowImmutable
+	if request.IsUndo && !allowsImmutable {
+		allowsImmutable, err = e.allowRepairs(ctx, repo, request)
+		if err != nil {
+			return err
+		}
+	}
 	// OnlyImmutable means that changes of immutable fields are the only problem.
 	onlyImmutable := e.Effect.OnlyImmutable()
-	e.judge(ctx, e.hasEarlierCommits, request.AllowImmutable)
+	e.judge(ctx, e.hasEarlierCommits, allowsImmutable)
 	if e.Refused() {
 		e.NeedsNewObjects = onlyImmutable && !request.AllowImmutable
 		return ctx.Err()
@@ -299,6 +318,11 @@ func (e *Edits) preview(ctx context.Context, repo Repo, request EditRequest) err
 			forUpgrade.App, forUpgrade.before.Source.TargetRevision)
 	}
 	return ctx.Err()
+}
+
+// loaded returns the edits of keys and lines, without the apps of a Revert.
+func (e *Edits) loaded() []*EditResult {
+	return slices.DeleteFunc(slices.Clone(e.Apps), func(edited *EditResult) bool { return edited.isRevert })
 }
 
 // firstForUpgrade returns the first edit that was checked against the chart version of a pending upgrade, or nil.

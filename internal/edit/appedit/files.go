@@ -16,9 +16,11 @@ type file struct {
 	hasManifests bool
 	// hasChoices is true for overrides.yaml, which is no layer.
 	hasChoices bool
+	// isReverted is true for a file of a Revert. Such a file changes even if it is empty, and only comes or goes.
+	isReverted bool
 }
 
-func (f file) differs() bool { return !bytes.Equal(f.before, f.after) }
+func (f file) differs() bool { return f.isReverted || !bytes.Equal(f.before, f.after) }
 
 // has reports whether text equals the file's content either before or after the edit.
 func (f file) has(text []byte) bool {

@@ -70,6 +70,18 @@ func (s *shownEffect) checkRequest(ctx context.Context, madeFor, remote string) 
 	return otherEffectError{what: why, remote: remote}
 }
 
+// checkStillMeant returns an otherEffectError if the user cannot have meant the edit for the remote's newest commit.
+func (r OverrideRequest) checkStillMeant(ctx context.Context, remote string) error {
+	if r.whyNotMeant == nil {
+		return nil
+	}
+	why, err := r.whyNotMeant(ctx, remote)
+	if err != nil || why == "" {
+		return err
+	}
+	return otherEffectError{what: why, remote: remote}
+}
+
 // check previews a rebased commit, and returns an otherEffectError unless it has the shown effect.
 func (s *shownEffect) check(ctx context.Context, parent, commit string) error {
 	sides, err := source.OpenRebased(ctx, s.options, parent, commit)

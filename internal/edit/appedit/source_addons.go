@@ -45,6 +45,14 @@ func (s sourceWithAddOns) of(argo *argoapps.App) Source {
 	return s.platform
 }
 
+// ofApp is like of, and also takes an add-on that an undo brings back. Such an app has neither an Argo nor layers.
+func (s sourceWithAddOns) ofApp(a App) Source {
+	if a.Layers == nil {
+		return s.addOns
+	}
+	return s.of(a.Argo)
+}
+
 // Load implements Source.
 func (s sourceWithAddOns) Load(ctx context.Context, r Repo, ref Ref) (App, error) {
 	return s.of(ref.argo).Load(ctx, r, ref)
@@ -103,7 +111,7 @@ func (s sourceWithAddOns) try(ctx context.Context, r Repo, a App, request values
 
 // preview takes that of the add-ons if one is edited, since it covers the platform's apps too.
 func (s sourceWithAddOns) preview(ctx context.Context, r Repo, edits []*EditResult, hasEarlierCommits bool) (source.Options, preview.Request) {
-	ofAddOns := group.Where(edits, (*EditResult).isOfArgoApp)
+	ofAddOns := slices.DeleteFunc(slices.Clone(edits), (*EditResult).isOfPlatform)
 	if len(ofAddOns) == 0 {
 		return s.platform.preview(ctx, r, edits, hasEarlierCommits)
 	}
@@ -115,10 +123,10 @@ func (s sourceWithAddOns) preview(ctx context.Context, r Repo, edits []*EditResu
 }
 
 func (s sourceWithAddOns) isListedAs(a App, entry result.App) bool {
-	return s.of(a.Argo).isListedAs(a, entry)
+	return s.ofApp(a).isListedAs(a, entry)
 }
 
-func (s sourceWithAddOns) uncommitted(a App) []string { return s.of(a.Argo).uncommitted(a) }
+func (s sourceWithAddOns) uncommitted(a App) []string { return s.ofApp(a).uncommitted(a) }
 
 func (s sourceWithAddOns) uncommittedOfAll(ctx context.Context, tree move.WorkTree) ([]string, error) {
 	inEnv, err := s.platform.uncommittedOfAll(ctx, tree)
@@ -131,11 +139,16 @@ func (s sourceWithAddOns) uncommittedOfAll(ctx context.Context, tree move.WorkTr
 
 func (s sourceWithAddOns) close() { s.addOns.close() }
 
-// isOfArgoApp reports whether the edited app is none of App Platform's own.
+// isOfPlatform reports whether the edited app is one of App Platform's own.
+func (e *EditResult) isOfPlatform() bool { return !e.isOfArgoApp() && !e.isRevert }
+
+// isOfArgoApp reports whether the work tree has the edited app, and that is none of App Platform's own.
 func (e *EditResult) isOfArgoApp() bool { return e.before.Argo != nil }
 
 // AreOfPlatform reports whether all edited apps are App Platform's own, which kubectl apl undo knows.
-func (e *Edits) AreOfPlatform() bool { return !slices.ContainsFunc(e.Apps, (*EditResult).isOfArgoApp) }
+func (e *Edits) AreOfPlatform() bool {
+	return len(group.Where(e.Apps, (*EditResult).isOfPlatform)) == len(e.Apps)
+}
 
 func (s sourceWithAddOns) previewOptions(r Repo) source.Options { return s.addOns.previewOptions(r) }
 

@@ -223,6 +223,7 @@ func (s argoSource) notSearched(names []string) (leftOut []ideschema.LeftOut, _ 
 // preview also has the objects of each edited app recorded, because a generator or a parent chart can read an edited file too.
 func (s argoSource) preview(ctx context.Context, _ Repo, edits []*EditResult, _ bool) (source.Options, preview.Request) {
 	request := s.index.Request
+	edits = group.Where(edits, func(edited *EditResult) bool { return !edited.isRevert })
 	for _, edited := range edits {
 		if a := edited.before.Argo; a.Pair.IsOnDemand() {
 			request.Assumed = append(request.Assumed, a.Pair.Name())
@@ -254,10 +255,18 @@ func (s argoSource) reopenIndex(ctx context.Context, r Repo, sides *source.Repo)
 
 // isListedAs tells a set from what stands for its apps, which can have the same name.
 func (argoSource) isListedAs(a App, entry result.App) bool {
+	if a.Argo == nil { // An undo brings the app back.
+		return entry.Name == a.Name
+	}
 	return entry.Name == a.Argo.Pair.Name() && entry.IsAssumed == a.Argo.Pair.After.IsOnDemand
 }
 
-func (argoSource) uncommitted(a App) []string { return a.Argo.Uncommitted() }
+func (argoSource) uncommitted(a App) []string {
+	if a.Argo == nil { // An undo brings the app back.
+		return nil
+	}
+	return a.Argo.Uncommitted()
+}
 
 func (s argoSource) uncommittedOfAll(context.Context, move.WorkTree) (files []string, _ error) {
 	for _, a := range s.index.Apps {

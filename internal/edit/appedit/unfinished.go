@@ -195,6 +195,9 @@ func (r Repo) checkRebasedByHand(ctx context.Context, request EditRequest) error
 		return nil
 	}
 	why, err := r.whyOtherRequest(ctx, request.Asked, note.Parent, own.Parents[0])
+	if err == nil && why == "" && request.WhyNotMeant != nil {
+		why, err = request.WhyNotMeant(ctx, own.Parents[0])
+	}
 	if err != nil || why == "" {
 		return err
 	}

@@ -158,7 +158,7 @@ func (e *EditResult) add(found []finding.Finding) {
 func (e *Edits) refuseFailures(allowImmutable bool) {
 	var valid []*EditResult
 	for _, edited := range e.Apps {
-		if edited.isValid {
+		if edited.isValid || edited.isRevert {
 			valid = append(valid, edited)
 		}
 	}
@@ -166,7 +166,7 @@ func (e *Edits) refuseFailures(allowImmutable bool) {
 		return
 	}
 	editOf := map[*result.App]*EditResult{}
-	for _, edited := range valid {
+	for _, edited := range e.loaded() {
 		editOf[e.effectOn(edited)] = edited
 	}
 	for i, entry := range e.Effect.Apps {

@@ -13,18 +13,27 @@ import (
 // refuseOthers refuses an edit without --file if its preview changes an app that was not named, or can affect one. The map keeps
 // an edit out of the files that others read, so this is for what the map cannot know, such as a generator that reads a value file.
 func (e *Edits) refuseOthers(ctx context.Context, repo Repo, request EditRequest, hasEarlierCommits bool) error {
-	first := slices.IndexFunc(e.Apps, func(edited *EditResult) bool { return edited.Changes && edited.isOfArgoApp() })
-	if repo.File != "" || first < 0 {
+	revert := request.Revert
+	onlyReverts := revert != nil && !revert.needsEdits
+	first := slices.IndexFunc(e.Apps, func(edited *EditResult) bool {
+		return edited.Changes && !edited.isOfPlatform() && edited.isRevert == onlyReverts
+	})
+	if repo.File != "" || first < 0 || (onlyReverts && !revert.KeepsOthers) {
 		return nil
 	}
 	effect := e.Effect
 	if hasEarlierCommits { // Those may change any app.
 		request.Write.Push = false
 		var err error
-		effect, err = e.effect(ctx, repo, request, "")
+		effect, err = e.effectOf(ctx, repo, request, "")
 		if err != nil {
 			return err
 		}
+	}
+	if onlyReverts {
+		e.SharedFiles = e.sharedFiles(effect, revert.Files)
+		e.Apps[first].Change.Refused = len(e.SharedFiles) > 0
+		return nil
 	}
 	others := e.unnamedApps(repo, effect)
 	if len(others) == 0 {

@@ -31,6 +31,8 @@ type OverrideRequest struct {
 	shown *shownEffect
 	// repeatsPush is true if an earlier run of the command has committed the edit, and has failed to push it.
 	repeatsPush bool
+	// whyNotMeant is EditRequest.WhyNotMeant.
+	whyNotMeant func(ctx context.Context, parent string) (string, error)
 }
 
 // Override writes the edited files, commits, pushes, and waits until the cluster has the changed fields.
@@ -121,6 +123,9 @@ func (r OverrideRequest) plan(repo *gitrepo.Repo) (commit.Plan, error) {
 		plan.PushWith = func(ctx context.Context, commit string, inputs []string) (gitrepo.Pushed, error) {
 			madeFor := cmp.Or(commit, head.Commit) + "^" // Only a single commit is rebased.
 			return repo.PushChecked(ctx, commit, inputs, func(parent, rebased string) error {
+				if err := r.checkStillMeant(ctx, parent); err != nil {
+					return err
+				}
 				if err := r.shown.check(ctx, parent, rebased); err != nil {
 					return err
 				}
@@ -150,8 +155,9 @@ func planEdit(repo *gitrepo.Repo, plan *commit.Plan, edited file) error {
 	}
 	isUncommitted := func() bool { return move.WorkTree{Repo: repo}.Uncommitted(edited.path) }
 	hasOtherText := exists && !edited.has(now)
+	startsAtHead := !plan.NoCommit || edited.isReverted
 	switch {
-	case hasOtherText && !plan.NoCommit && isUncommitted():
+	case hasOtherText && startsAtHead && isUncommitted():
 		plan.Refusal = finding.WithNext(fmt.Errorf("%s has uncommitted changes, and nothing was written", edited.path), "commit or stash them first")
 	case hasOtherText:
 		plan.Refusal = finding.WithNext(fmt.Errorf("%s has just changed, and nothing was written", edited.path), "try again")

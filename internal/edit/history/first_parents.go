@@ -118,6 +118,21 @@ func (r *Repo) Blobs() *gitcmd.Blobs { return &gitcmd.Blobs{Git: r.git} }
 // Undone returns the start of the ID of the commit that kubectl apl undo has taken back with this one, or "".
 func (s Step) Undone() string { return (&commit{message: s.Message}).undone() }
 
+// Preceding is the newest change before the period of --since. Git records no pushes, so a fast-forward can have brought it to the
+// branch long after its time.
+type Preceding struct {
+	ID      string    `json:"commit"`
+	Arrived time.Time `json:"arrived"`
+}
+
+// Preceding returns the commit as a Preceding, or nil for the oldest commit of the clone.
+func (s Step) Preceding() *Preceding {
+	if s.Parent == "" {
+		return nil
+	}
+	return &Preceding{ID: s.ID, Arrived: s.Arrived}
+}
+
 // Behind says that the upstream branch, as it was last fetched, has commits that HEAD lacks.
 type Behind struct {
 	Upstream string `json:"upstream"`
@@ -137,24 +152,4 @@ func (r *Repo) Behind(ctx context.Context, paths ...string) *Behind {
 		return nil
 	}
 	return &Behind{Upstream: upstream, Commits: commits}
-}
-
-// ErrConflict means that git revert would stop at a conflict.
-var ErrConflict = errors.New("git revert would stop at a conflict with later commits")
-
-// Reverted returns a commit like the one that git revert of a commit would add to HEAD. It leaves only unreferenced objects in the clone.
-func (r *Repo) Reverted(ctx context.Context, s Step) (string, error) {
-	git := r.git.WithConfig("user.name=kubectl-apl", "user.email=kubectl-apl@invalid")
-	inverse, err := git.Line(ctx, "commit-tree", "--no-gpg-sign", "-m", "Revert", "-p", s.ID, s.Parent+"^{tree}")
-	if err != nil {
-		return "", err
-	}
-	tree, err := git.Output(ctx, "merge-tree", "--write-tree", "HEAD", inverse)
-	if gitcmd.ExitCode(err) == 1 {
-		return "", ErrConflict
-	}
-	if err != nil {
-		return "", err
-	}
-	return git.Line(ctx, "commit-tree", "--no-gpg-sign", "-m", "Revert", "-p", "HEAD", strings.TrimSpace(tree))
 }

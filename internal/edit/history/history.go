@@ -5,9 +5,11 @@ package history
 import (
 	"cmp"
 	"context"
+	"slices"
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/origin"
@@ -22,9 +24,20 @@ type Report struct {
 	Kind       string `json:"kind"`
 	App        string `json:"app"`
 	// Path is the key that the entries are limited to.
-	Path    string  `json:"path,omitempty"`
-	Entries []Entry `json:"entries"`
-	Behind  *Behind `json:"behind,omitempty"`
+	Path      string     `json:"path,omitempty"`
+	Entries   []Entry    `json:"entries"`
+	Behind    *Behind    `json:"behind,omitempty"`
+	Preceding *Preceding `json:"preceding,omitempty"`
+}
+
+// KeepSince leaves out the entries that have arrived before a time, and notes the newest of them.
+func (r *Report) KeepSince(since time.Time) {
+	isOlder := func(e Entry) bool { return e.Arrived.Before(since) }
+	if older := group.Where(r.Entries, isOlder); len(older) > 0 {
+		newest := slices.MaxFunc(older, func(a, b Entry) int { return a.Arrived.Compare(b.Arrived) })
+		r.Preceding = &Preceding{ID: newest.ID, Arrived: newest.Arrived}
+	}
+	r.Entries = slices.DeleteFunc(r.Entries, isOlder)
 }
 
 // Commit says who made a commit, when and why. Whoever can push can forge all of that, as with any author in git.

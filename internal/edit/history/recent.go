@@ -36,19 +36,18 @@ type AppValues struct {
 }
 
 // Recent returns at most maxCommits commits that change the files of an app, without merges, and none that has arrived before a
-// time. The last to arrive comes first.
-func (r *Repo) Recent(ctx context.Context, workTree inventory.Repo, since time.Time, maxCommits int) (entries []RecentEntry, _ error) {
+// time. The last to arrive comes first. It also returns the newest commit before that time, or nil.
+func (r *Repo) Recent(ctx context.Context, workTree inventory.Repo, since time.Time, maxCommits int) (entries []RecentEntry, preceding *Preceding, _ error) {
 	dirs := []string{layout.ValuesDir, layout.ApplicationsDir}
 	commits, err := r.log(ctx, dirs, "--no-merges", "--topo-order", "--max-count="+strconv.Itoa(maxCommits))
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	arrived, err := r.readArrivals(ctx)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	arrived.note(commits)
-	commits = slices.DeleteFunc(commits, func(c *commit) bool { return c.arrived.Before(since) })
 	slices.SortStableFunc(commits, func(a, b *commit) int { return b.arrived.Compare(a.arrived) })
 	known := workTree.Apps()
 	for _, c := range commits {
@@ -59,6 +58,10 @@ func (r *Repo) Recent(ctx context.Context, workTree inventory.Repo, since time.T
 		}
 		if len(commitByApp) == 0 {
 			continue
+		}
+		if c.arrived.Before(since) {
+			preceding = &Preceding{ID: c.id, Arrived: c.arrived}
+			break
 		}
 		m := newMasker(nil)
 		if c.cause() == Edit { // Only a person's message can repeat a secret.
@@ -71,11 +74,11 @@ func (r *Repo) Recent(ctx context.Context, workTree inventory.Repo, since time.T
 		}
 		entry.Values, err = r.valuesOf(ctx, c, changedApps, workTree.Helm)
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 		entries = append(entries, entry)
 	}
-	return entries, ctx.Err()
+	return entries, preceding, ctx.Err()
 }
 
 // valuesOf returns RecentEntry.Values.

@@ -38,12 +38,21 @@ type Undo struct {
 	// Commit has only the start of its ID if DoneBy is set.
 	Commit Commit
 	Edits  []AppEdit
-	// Overwritten holds the keys whose later changes are undone too.
-	Overwritten []string
+	// Conflicts holds the keys that later commits have changed again. The edits would undo those changes too.
+	Conflicts []Conflict
 	// DoneBy is the commit that takes Commit back already, or "". If it is set, the edits change nothing.
 	DoneBy string
 	// BringsBack is the start of the ID of the commit that Commit has taken back, if Commit is an undo itself.
 	BringsBack string
+}
+
+// Conflict is a key that a later commit has changed again. A secret in the key is masked.
+type Conflict struct {
+	App app.ID
+	Key string
+	// Commit is the later commit, or "" if that is not known. IsOfPlatform is true if it is no edit of overrides.
+	Commit       string
+	IsOfPlatform bool
 }
 
 // Apps returns the names of the apps that the undo edits.
@@ -83,7 +92,7 @@ func (c *commit) undone() string {
 // cannot take back, and takes back an unfinished undo only if the request names that.
 func (r *Repo) Undo(ctx context.Context, request UndoRequest) (*Undo, error) {
 	finder := r.newUndoFinder(request)
-	edits, err := finder.edits(ctx, "--date-order")
+	edits, err := finder.edits(ctx, "HEAD", "--date-order")
 	if err != nil {
 		return nil, err
 	}
@@ -94,9 +103,10 @@ func (r *Repo) Undo(ctx context.Context, request UndoRequest) (*Undo, error) {
 }
 
 // EditOf returns the ID of the commit with which Undo starts: the one that the request names, or else the newest change of
-// overrides. It returns "" if there is none. If that commit is an undo, undone is the start of the ID that it names.
-func (r *Repo) EditOf(ctx context.Context, request UndoRequest) (id, undone string, _ error) {
-	edits, err := r.newUndoFinder(request).edits(ctx, "--date-order")
+// overrides among some revisions of git log. It returns "" if there is none. If that commit is an undo,
+// undone is the start of the ID that it names.
+func (r *Repo) EditOf(ctx context.Context, request UndoRequest, revisions string) (id, undone string, _ error) {
+	edits, err := r.newUndoFinder(request).edits(ctx, revisions, "--date-order")
 	for _, c := range edits {
 		if strings.HasPrefix(c.id, request.Commit) {
 			return c.id, c.undone(), nil
@@ -122,8 +132,8 @@ type undoFinder struct {
 }
 
 // edits returns the commits that change the overrides of all apps in Of, newest first by an order of git log.
-func (f undoFinder) edits(ctx context.Context, order string) ([]*commit, error) {
-	commits, err := f.repo.log(ctx, []string{layout.ValuesDir}, "--no-merges", order)
+func (f undoFinder) edits(ctx context.Context, revisions, order string) ([]*commit, error) {
+	commits, err := f.repo.logOf(ctx, revisions, []string{layout.ValuesDir}, "--no-merges", order)
 	if err != nil {
 		return nil, err
 	}
@@ -164,7 +174,7 @@ func (f undoFinder) newest(ctx context.Context, edits []*commit) (*Undo, error) 
 	case newest.undone() != "" && f.HasFailed(UndoMark(newest.undone())):
 		return f.doneBy(newest), nil
 	}
-	byMerges, err := f.edits(ctx, "--topo-order")
+	byMerges, err := f.edits(ctx, "HEAD", "--topo-order")
 	if err != nil {
 		return nil, err
 	}
@@ -238,7 +248,12 @@ func (f undoFinder) invertApp(ctx context.Context, undo *Undo, c *commit, of Req
 		}
 	}
 	for _, key := range overwritten {
-		undo.Overwritten = append(undo.Overwritten, h.masker.PathText(key)+" of "+h.id.String())
+		conflict := Conflict{App: h.id, Key: h.masker.PathText(key)}
+		if later := h.last(key); later != nil && later.id != c.id && f.repo.Contains(ctx, later.id, c.id) {
+			conflict.Commit = later.id
+			conflict.IsOfPlatform = later.overridden(f.known) == nil
+		}
+		undo.Conflicts = append(undo.Conflicts, conflict)
 	}
 	undo.Commit = c.describe(h.id, h.masker.text)
 	undo.Edits = append(undo.Edits, AppEdit{h.id, request})

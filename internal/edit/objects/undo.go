@@ -1,66 +1,25 @@
 package objects
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
-	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
-	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 )
 
 // UndoRequest is the input of Undo. Its EditRequest has no edits.
 type UndoRequest struct {
 	appedit.EditRequest
-	*releases.Undo
+	Apps []releases.AppChange
 	// Others holds the edits that take the same commit back in the platform's own apps.
 	Others []appedit.AppEdit
-}
-
-// Undone is the result of Undo.
-type Undone struct {
-	*appedit.Edits
-	// Later is a later commit that has changed one of the fields again, or "". HasConflict is true also if that commit is not known.
-	Later       string `json:"laterCommit,omitempty"`
-	HasConflict bool   `json:"-"`
-	// IsDone is true if the objects have their earlier values already.
-	IsDone bool `json:"-"`
-	// Harm says that the earlier objects have a secret in plaintext, which git revert would commit again. It can be "".
-	Harm string `json:"-"`
-	// Caution is a sentence about an earlier image whose tag can move, or "".
-	Caution string `json:"-"`
-	// Next holds the steps after a refusal. The caller sets it.
-	Next []finding.Advice `json:"next,omitempty"`
-}
-
-// NeedsRevert reports whether no file of the apps can take the edit, so that only git revert takes the commit back.
-func (u Undone) NeedsRevert() bool {
-	lacksPlace := slices.ContainsFunc(u.Apps, func(a *appedit.EditResult) bool { return a.NoPlace != nil })
-	return (u.MissesFields() || lacksPlace) && !u.HasConflict
-}
-
-// Cause returns the first reason for a conflict, or for NeedsRevert.
-func (u Undone) Cause() string {
-	if u.MissesFields() {
-		missed := u.Objects.Missed[0]
-		return phrase.Join(": ", phrase.Join(" ", missed.Object, missed.Field), missed.Reason)
-	}
-	for _, a := range u.Apps {
-		if a.NoPlace != nil {
-			return a.NoPlace.Reason
-		}
-	}
-	return ""
 }
 
 // undoing is an app with the inverse of a commit's change.
@@ -68,56 +27,30 @@ type undoing struct {
 	name    string
 	sources []*renderedApp
 	today   []manifest.Text
-	change  releases.AppChange
 	releases.Inverse
 }
 
-// Undo finds the edits that give the fields which a commit has changed their earlier values, and checks them as Set does. Unless
-// the result is refused, a render has confirmed that nothing else of these apps changes.
-func Undo(ctx context.Context, repo appedit.Repo, request UndoRequest) (Undone, error) {
+// Undo finds the edits that give the fields which a commit has changed their earlier values, and checks them as Set does. It is for
+// the changes that no revert of the apps' own files takes back. Unless the result is refused, a render has confirmed that nothing
+// else of these apps changes.
+func Undo(ctx context.Context, repo appedit.Repo, request UndoRequest) (*appedit.Edits, error) {
 	request.Asked = askedBy(func(ctx context.Context, repo appedit.Repo) (evaluation, error) {
 		e, _, err := request.evaluate(ctx, repo)
 		return e, err
 	})
 	e, apps, err := request.evaluate(ctx, repo)
 	if err != nil {
-		return Undone{}, err
+		return nil, err
 	}
-	change := changeRequest{EditRequest: request.EditRequest, missed: e.missed, others: request.Others}
-	var undone Undone
-	for _, w := range e.wanted {
-		undone.Harm = cmp.Or(undone.Harm, w.addedSecret())
-		undone.Caution = cmp.Or(undone.Caution, w.cautionOfTags())
+	change := changeRequest{EditRequest: request.EditRequest, missed: e.missed, others: request.Others, isWhole: true}
+	if len(e.missed) > 0 {
+		return changeApps(ctx, repo, nil, change)
 	}
-	for _, a := range group.Where(apps, func(a undoing) bool { return len(a.Conflicts) > 0 }) {
-		later, err := request.LaterChange(ctx, a.name, a.Conflicts[0], a.today)
-		if err != nil {
-			return Undone{}, err
-		}
-		undone.HasConflict = true
-		undone.Later = cmp.Or(undone.Later, later)
-		change.missed = append(a.missedConflicts(later), change.missed...)
-	}
-	undone.IsDone = len(change.missed) == 0 && !slices.ContainsFunc(apps, func(a undoing) bool { return !a.IsDone() })
-	undone.Edits, err = request.change(ctx, repo, e.wanted, apps, change)
-	return undone, err
-}
-
-// change is like changeObjects, but prefers to remove the overrides that the commit has added.
-func (r UndoRequest) change(ctx context.Context, repo appedit.Repo, wanted []wantedObject, apps []undoing, request changeRequest) (*appedit.Edits, error) {
-	if len(request.missed) > 0 {
-		return changeApps(ctx, repo, nil, request)
-	}
-	searched, err := searchApps(ctx, wanted)
+	searched, err := searchApps(ctx, e.wanted)
 	if err != nil {
 		return nil, err
 	}
-	if removals := withoutAddedOverrides(ctx, searched, apps, r.Undo, scopeOf(wanted)); removals != nil {
-		if edits, err := changeExactly(ctx, repo, removals, apps, request); err == nil && !edits.Refused() {
-			return edits, nil
-		}
-	}
-	return changeExactly(ctx, repo, searched, apps, request)
+	return changeExactly(ctx, repo, searched, apps, change)
 }
 
 // changeExactly is like changeApps, but refuses an edit that changes more of the apps than is wanted.
@@ -141,7 +74,7 @@ func changeExactly(ctx context.Context, repo appedit.Repo, searched []*appChange
 	return edits, nil
 }
 
-// evaluate returns the objects of each app as they should be. The missed fields lack the conflicts.
+// evaluate returns the objects of each app as they should be.
 func (r UndoRequest) evaluate(ctx context.Context, repo appedit.Repo) (e evaluation, apps []undoing, _ error) {
 	e.finder = newFinder(repo, "")
 	for _, change := range r.Apps {
@@ -151,11 +84,14 @@ func (r UndoRequest) evaluate(ctx context.Context, repo appedit.Repo) (e evaluat
 			continue
 		}
 		apps = append(apps, a)
+		for _, conflict := range a.Conflicts {
+			e.missed = append(e.missed, a.missed(conflict.ID, conflict.Path, "a later commit has changed it again"))
+		}
 		for _, id := range a.Added {
-			e.missed = append(e.missed, a.missed(id, nil, "the commit adds this object, and no edit removes one"))
+			e.missed = append(e.missed, a.missed(id, nil, "the commit adds this object in a file that other apps read too"))
 		}
 		for _, id := range a.Removed {
-			e.missed = append(e.missed, a.missed(id, nil, "the commit removes this object, and no edit brings one back"))
+			e.missed = append(e.missed, a.missed(id, nil, "the commit removes this object in a file that other apps read too"))
 		}
 		wanted := a.wantedObjects()
 		if count := countFields(wanted); count > keysearch.MaxFields {
@@ -183,7 +119,6 @@ func (f *finder) undoing(ctx context.Context, change releases.AppChange) (a undo
 		return a, "the app is gone, or has another name now"
 	}
 	a.name = change.App
-	a.change = change
 	a.sources, err = f.sourcesOf(ctx, refs)
 	if err != nil {
 		return a, err.Error()
@@ -227,16 +162,6 @@ func (t Target) restoredTo(w releases.Wanted) wantedObject {
 	return t.wantedExactly(after)
 }
 
-// cautionOfTags returns Undone.Caution for one object.
-func (w wantedObject) cautionOfTags() string {
-	for _, c := range group.Where(w.want.Fields(), replacesImage) {
-		if image, _ := workload.ParseImage(fmt.Sprint(c.After)); promotion.CanMove(image) {
-			return "The tag of " + w.app.hide(image.String()) + " can move, so it may no longer name the earlier build."
-		}
-	}
-	return ""
-}
-
 // editedBy returns the documents of all sources after the edits of a search.
 func (a undoing) editedBy(searched []*appChange) (documents []manifest.Text) {
 	for _, source := range a.sources {
@@ -258,16 +183,4 @@ func (a undoing) missed(id manifest.ID, field treediff.Path, reason string) appe
 	id.Name = workload.WithoutHash(id)
 	source := a.sources[0]
 	return appedit.MissedField{App: a.name, Object: source.objectName(id), Field: source.shownPath(field), Reason: reason}
-}
-
-// missedConflicts returns a record of each conflict. The later commit is that of the first, or "".
-func (a undoing) missedConflicts(later string) (missed []appedit.MissedField) {
-	for i, conflict := range a.Conflicts {
-		by := "a later commit"
-		if i == 0 && later != "" {
-			by = fmt.Sprintf("the later commit %.10s", later)
-		}
-		missed = append(missed, a.missed(conflict.ID, conflict.Path, by+" has changed it again"))
-	}
-	return missed
 }

@@ -81,6 +81,17 @@ func (a *allApps) changedBy(ctx context.Context, step history.Step) ([]transitio
 	return changed, ctx.Err()
 }
 
+// firstChange returns the first of some commits that changes an app, with the changed apps. It returns no apps if there is none.
+func (a *allApps) firstChange(ctx context.Context, steps []history.Step) (history.Step, []transition, error) {
+	for _, step := range steps {
+		changed, err := a.changedBy(ctx, step)
+		if err != nil || len(changed) > 0 {
+			return step, changed, err
+		}
+	}
+	return history.Step{}, nil, nil
+}
+
 // touchedBy returns the apps whose inputs differ between a commit and its parent, sorted by name.
 func (a *allApps) touchedBy(ctx context.Context, step history.Step) (touched []transition, _ error) {
 	later, err := a.at(ctx, step.ID)

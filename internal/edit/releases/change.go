@@ -6,6 +6,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appdiff"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
@@ -177,10 +178,11 @@ func (i Inverse) Stray(today, edited []manifest.Text) (manifest.ID, bool) {
 		if o.before == nil || o.after == nil {
 			return o.id, true
 		}
-		want := keysearch.Want{Before: o.after, After: o.before, IsExact: true}
+		want := keysearch.Want{After: o.before, IsExact: true}
 		if tree, isWanted := wanted[o.id]; isWanted {
 			want.After = tree
 		}
+		want.Before = workload.InOldOrder(want.After, o.after) // A patch of Kustomize moves the items that it names to the front.
 		delete(wanted, o.id)
 		for _, field := range want.Fields() {
 			isRestored := !isSame(treediff.At(o.before, field.Path), field.After)

@@ -31,8 +31,9 @@ type History struct {
 	Path    string  `json:"path,omitempty"`
 	Entries []Entry `json:"entries"`
 	// More is true if the limit has kept older commits from being looked at.
-	More   bool            `json:"more,omitempty"`
-	Behind *history.Behind `json:"behind,omitempty"`
+	More      bool               `json:"more,omitempty"`
+	Behind    *history.Behind    `json:"behind,omitempty"`
+	Preceding *history.Preceding `json:"preceding,omitempty"`
 	// Undo takes back the first entry. UndoNote says what else that does, or why there is no such command. The caller sets both
 	// from Last.
 	Undo     finding.Advice `json:"undo,omitempty"`
@@ -73,7 +74,18 @@ func Read(ctx context.Context, app preview.NamedApp, request Request, found func
 		if err != nil {
 			return nil, err
 		}
-		if !hasNext || next.Arrived.Before(request.Since) {
+		if !hasNext {
+			break
+		}
+		if next.Arrived.Before(request.Since) {
+			older, isFound, err := w.nextChange(ctx)
+			if err != nil {
+				return nil, err
+			}
+			if isFound {
+				h.Preceding = older.step.Preceding()
+				newest = append(newest, older)
+			}
 			break
 		}
 		if len(h.Entries) == request.Limit || lookedAt/lookedAtPerEntry >= request.Limit {
@@ -95,7 +107,7 @@ func Read(ctx context.Context, app preview.NamedApp, request Request, found func
 		}
 	}
 	if len(h.Entries) > 0 && request.Path == "" {
-		err = h.findLast(ctx, request, w, newest)
+		err = h.findLast(ctx, request, head, w, newest)
 	}
 	return h, cmp.Or(err, ctx.Err())
 }
@@ -116,7 +128,7 @@ func (h *History) add(ctx context.Context, t transition, request Request, found 
 
 // findLast sets Last and GoBack, or says in UndoNote why the first entry is not to be taken back. The walker has found the newest
 // changes, and can go on.
-func (h *History) findLast(ctx context.Context, request Request, w *walker, newest []transition) error {
+func (h *History) findLast(ctx context.Context, request Request, head *version, w *walker, newest []transition) error {
 	last := newest[0]
 	if !last.earlier.exists() && w.later == nil { // The history starts there.
 		return nil
@@ -127,6 +139,8 @@ func (h *History) findLast(ctx context.Context, request Request, w *walker, newe
 		return err
 	}
 	h.Last = newUndo(ctx, request, last.step, []transition{last})
+	h.Last.IsOfNamedApps = true
+	h.Last.today = []*version{head}
 	h.GoBack = last.imagesBefore(ctx, h)
 	return nil
 }

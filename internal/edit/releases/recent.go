@@ -18,8 +18,9 @@ type Recent struct {
 	Kind       string        `json:"kind"`
 	Entries    []RecentEntry `json:"entries"`
 	// More is true if the limit has kept older commits from being looked at.
-	More   bool            `json:"more,omitempty"`
-	Behind *history.Behind `json:"behind,omitempty"`
+	More      bool               `json:"more,omitempty"`
+	Behind    *history.Behind    `json:"behind,omitempty"`
+	Preceding *history.Preceding `json:"preceding,omitempty"`
 	// Undo and UndoNote are as in History. The caller sets them if the first entry removes an app.
 	Undo     finding.Advice `json:"undo,omitempty"`
 	UndoNote string         `json:"undoNote,omitempty"`
@@ -62,7 +63,9 @@ func (r *Recent) Read(ctx context.Context, request RecentRequest, found func(*Re
 	}
 	for i, step := range steps {
 		if step.Arrived.Before(request.Since) {
-			break
+			preceding, _, err := all.firstChange(ctx, steps[i:min(len(steps), i+lookedAtPerCommit)])
+			r.Preceding = preceding.Preceding()
+			return err
 		}
 		if len(r.Entries) == request.Limit || i == most {
 			r.More = true
@@ -81,6 +84,13 @@ func (r *Recent) Read(ctx context.Context, request RecentRequest, found func(*Re
 		}
 	}
 	return ctx.Err()
+}
+
+// NotePreceding keeps the newer one of Preceding and another commit, which can be nil.
+func (r *Recent) NotePreceding(other *history.Preceding) {
+	if r.Preceding == nil || (other != nil && other.Arrived.After(r.Preceding.Arrived)) {
+		r.Preceding = other
+	}
 }
 
 // describeAll returns the entry of a commit that changes some apps.

@@ -1,6 +1,7 @@
 package releases
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -20,16 +21,24 @@ type Undo struct {
 	BringsBack string
 	// LeftOut holds the selected apps that are not among Apps.
 	LeftOut []string
+	// IsOfNamedApps is true if other apps have to stay as they are.
+	IsOfNamedApps bool
+	// DoneBy is the commit with which an unfinished undo has taken Commit back, or "". If it is set, Commit has only the start of
+	// its ID, and Step and Apps are those of DoneBy.
+	DoneBy string
+	// Step is the commit with its secrets. It can lack the files that no selected app reads.
+	Step history.Step
 
 	request Request
-	step    history.Step
+	// today caches the result of versionsToday.
+	today []*version
 }
 
 // AppChange is what a commit has done to one app.
 type AppChange struct {
 	App string
 	Change
-	// Obstacle says why no edit can take the change back, or is "". The Change is then not to be used.
+	// Obstacle says why no search for keys can take the change back, or is "".
 	Obstacle string
 
 	transition transition
@@ -49,13 +58,14 @@ type Selection struct {
 	HasFailed func(mark string) bool
 }
 
-// FindUndo returns the selected change, or nil if there is none. If the last change is an undo that is not finished, it returns the
-// change that this has taken back.
+// FindUndo returns the selected change, or nil if there is none. If the last change is an undo that is not finished, the result has
+// that commit in DoneBy.
 func FindUndo(ctx context.Context, request Request, s Selection) (*Undo, error) {
 	undo, err := s.find(ctx, request)
 	if undo == nil || err != nil {
 		return nil, err
 	}
+	undo.IsOfNamedApps = len(s.Apps) > 0
 	for _, app := range s.Apps {
 		if !slices.Contains(undo.Names(), app.Name()) {
 			undo.LeftOut = append(undo.LeftOut, app.Name())
@@ -68,17 +78,20 @@ func (s Selection) find(ctx context.Context, request Request) (*Undo, error) {
 	if s.Commit != "" {
 		return s.named(ctx, request, s.Commit)
 	}
-	step, changed, err := s.last(ctx, request)
+	step, changed, err := s.last(ctx, request, "")
 	if err != nil || changed == nil {
 		return nil, err
 	}
 	if step.IsCut {
 		return nil, errShallow(step)
 	}
-	if s.isUnfinished(ctx, request, step) {
-		return s.unfinished(ctx, request, step.Undone(), changed)
-	}
 	undo := newUndo(ctx, request, step, changed)
+	if s.isUnfinished(ctx, request, step) {
+		undo.Commit = history.Commit{ID: step.Undone()}
+		undo.DoneBy = step.ID
+		undo.BringsBack = ""
+		return undo, nil
+	}
 	return undo, undo.checkIsLast(ctx)
 }
 
@@ -88,7 +101,7 @@ func errShallow(oldest history.Step) error {
 
 func newUndo(ctx context.Context, request Request, step history.Step, changed []transition) *Undo {
 	commit := describeCommit(step, request.Detector, secretsOfAll(ctx, request.Detector, changed))
-	undo := &Undo{Commit: commit, BringsBack: step.Undone(), request: request, step: step}
+	undo := &Undo{Commit: commit, BringsBack: step.Undone(), request: request, Step: step}
 	for _, t := range changed {
 		change, _ := t.change(ctx) // The obstacle says if a side does not render.
 		undo.Apps = append(undo.Apps, AppChange{App: t.name(), Change: change, Obstacle: t.obstacle(ctx), transition: t})
@@ -107,12 +120,13 @@ func (u *Undo) Names() (names []string) {
 // Merges reports whether the commit has merged another one, which can be "".
 func (u *Undo) Merges(ctx context.Context, commit string) bool {
 	clone := u.request.Clone
-	return commit != "" && u.step.IsMerge && clone.Contains(ctx, u.step.ID, commit) && !clone.Contains(ctx, u.step.Parent, commit)
+	return commit != "" && u.Step.IsMerge && clone.Contains(ctx, u.Step.ID, commit) && !clone.Contains(ctx, u.Step.Parent, commit)
 }
 
-// obstacle returns AppChange.Obstacle.
-func (t transition) obstacle(ctx context.Context) string {
+// changeOfSource says how the later version differs from the earlier one in what no key sets, or returns "".
+func (t transition) changeOfSource(ctx context.Context) string {
 	switch {
+	case !t.earlier.exists() && !t.later.exists():
 	case !t.earlier.exists():
 		return "the commit adds the app"
 	case !t.later.exists():
@@ -121,6 +135,14 @@ func (t transition) obstacle(ctx context.Context) string {
 		return "the commit gives the app another destination"
 	case !slices.Equal(t.earlier.revisions(), t.later.revisions()):
 		return "the commit gives the app another chart or revision"
+	}
+	return ""
+}
+
+// obstacle returns AppChange.Obstacle.
+func (t transition) obstacle(ctx context.Context) string {
+	if change := t.changeOfSource(ctx); change != "" {
+		return change
 	}
 	if _, err := t.later.objects(ctx); err != nil {
 		return "the app does not render after the commit: " + t.later.problem(ctx)
@@ -161,19 +183,6 @@ func (s Selection) isUnfinished(ctx context.Context, request Request, step histo
 		return false
 	}
 	return request.Clone.IsUnpushed(ctx, step.ID) || s.HasFailed(history.UndoMark(step.Undone()))
-}
-
-// unfinished returns the change of a commit in those apps in which an undo has taken it back.
-func (s Selection) unfinished(ctx context.Context, request Request, commit string, undone []transition) (*Undo, error) {
-	s.Apps = nil
-	for _, t := range undone {
-		app, err := request.Apps.One(t.name())
-		if err != nil {
-			return nil, err
-		}
-		s.Apps = append(s.Apps, app)
-	}
-	return s.named(ctx, request, commit)
 }
 
 // changedBy returns those of the selected apps that a commit changes.
@@ -223,13 +232,20 @@ func transitionOf(ctx context.Context, request Request, app preview.NamedApp, st
 	return t, err
 }
 
-// last returns the newest commit that changes one of the selected apps, with those that it changes.
-func (s Selection) last(ctx context.Context, request Request) (last history.Step, changed []transition, _ error) {
+// LastIn returns the ID of the last change of the selected apps that a commit has, or "".
+func (s Selection) LastIn(ctx context.Context, request Request, commit string) (string, error) {
+	step, _, err := s.last(ctx, request, commit)
+	return step.ID, err
+}
+
+// last returns the newest commit that changes one of the selected apps, with those that it changes. It starts at a commit, or at HEAD
+// if that is "".
+func (s Selection) last(ctx context.Context, request Request, from string) (last history.Step, changed []transition, _ error) {
 	if len(s.Apps) == 0 {
-		return s.lastOfAll(ctx, request)
+		return s.lastOfAll(ctx, request, cmp.Or(from, "HEAD"))
 	}
 	for _, app := range s.Apps {
-		t, isFound, err := lastChangeOf(ctx, request, app)
+		t, isFound, err := lastChangeOf(ctx, request, app, from)
 		switch {
 		case err != nil:
 			return last, nil, err
@@ -243,36 +259,37 @@ func (s Selection) last(ctx context.Context, request Request) (last history.Step
 	return last, changed, nil
 }
 
-func lastChangeOf(ctx context.Context, request Request, app preview.NamedApp) (transition, bool, error) {
-	head, err := atHead(ctx, app, request)
+func lastChangeOf(ctx context.Context, request Request, app preview.NamedApp, from string) (_ transition, isFound bool, err error) {
+	var start *version
+	if from == "" {
+		start, err = atHead(ctx, app, request)
+	} else {
+		start, err = newVersion(app, "").at(ctx, from, mayDiffer)
+	}
 	if err != nil {
 		return transition{}, false, err
 	}
-	w := newWalker(request.Clone, head)
+	w := newWalker(request.Clone, start)
 	defer w.close()
 	return w.nextChange(ctx)
 }
 
-func (s Selection) lastOfAll(ctx context.Context, request Request) (history.Step, []transition, error) {
+func (s Selection) lastOfAll(ctx context.Context, request Request, from string) (history.Step, []transition, error) {
 	all := newAllApps(request, s.OnlyAddOns)
-	steps, err := request.Clone.Steps(ctx, phrase.Join("..", s.After, "HEAD"), all.paths(), lookedAtPerEntry)
+	steps, err := request.Clone.Steps(ctx, phrase.Join("..", s.After, from), all.paths(), lookedAtPerEntry)
 	if err != nil {
 		return history.Step{}, nil, err
 	}
-	for _, step := range steps {
-		changed, err := all.changedBy(ctx, step)
-		if err != nil || len(changed) > 0 {
-			return step, changed, err
-		}
-	}
-	return history.Step{}, nil, nil
+	return all.firstChange(ctx, steps)
 }
 
 // NotLastError means that a change is not taken back unless the user names its commit.
-type NotLastError struct{ error }
+type NotLastError struct{ Cause error }
+
+func (e NotLastError) Error() string { return e.Cause.Error() }
 
 // Unwrap returns the error with its advice.
-func (e NotLastError) Unwrap() error { return e.error }
+func (e NotLastError) Unwrap() error { return e.Cause }
 
 // checkIsLast returns a NotLastError if history would offer no way back from the change.
 func (u *Undo) checkIsLast(ctx context.Context) error {
@@ -285,7 +302,7 @@ func (u *Undo) checkIsLast(ctx context.Context) error {
 		}
 		if why != "" {
 			const format = "commit %.10s is not taken back as the last change of %s, since %s; name the commit that you mean with --commit, as %s lists them"
-			return NotLastError{finding.Errorf(format, u.step.ID, a.App, why, finding.Command("kubectl apl history"))}
+			return NotLastError{finding.Errorf(format, u.Step.ID, a.App, why, finding.Command("kubectl apl history"))}
 		}
 	}
 	return nil

@@ -47,8 +47,7 @@ func (v *version) paths() []string {
 
 // outermost returns the paths that are in no folder of the list, sorted.
 func outermost(paths []string) []string {
-	all := changeset.Paths{}
-	all.Add(paths...)
+	all := coverOf(paths)
 	return group.Where(slices.Sorted(maps.Keys(all)), func(name string) bool { return name == "." || !all.Covers(path.Dir(name)) })
 }
 
@@ -62,9 +61,14 @@ func (v *version) before(ctx context.Context, step history.Step) (*version, erro
 
 // touches reports whether a commit changes a file at or below one of some paths.
 func touches(step history.Step, paths []string) bool {
+	covered := coverOf(paths)
+	return slices.ContainsFunc(step.Files, func(file history.ChangedFile) bool { return covered.Covers(file.Path) })
+}
+
+func coverOf(paths []string) changeset.Paths {
 	covered := changeset.Paths{}
 	covered.Add(paths...)
-	return slices.ContainsFunc(step.Files, func(file history.ChangedFile) bool { return covered.Covers(file.Path) })
+	return covered
 }
 
 // mayDiffer is the argument of version.at for a commit whose files have not been compared.

@@ -21,7 +21,7 @@ const maxReason, maxUndo = 240, 800
 // History lists the changes of an app, with a group for each commit. since is the value of --since, or "".
 func (v View) History(h *history.Report, since string) *report.Report {
 	subject := phrase.Join(" of ", h.Path, h.App)
-	r := &report.Report{Summary: behindUpstream(h.Behind), Next: stepToPull(h.Behind)}
+	r := &report.Report{Summary: behindUpstream(h.Behind), Remarks: precedingChange(h.Preceding), Next: stepToPull(h.Behind)}
 	r.Verdict = fmt.Sprintf("%s: %s, newest first.", subject, finding.Count(len(h.Entries), "commit"))
 	if len(h.Entries) == 0 {
 		r.Verdict = subject + ": no commit sets it" + inTheLast(since) + "."
@@ -34,6 +34,15 @@ func (v View) History(h *history.Report, since string) *report.Report {
 		r.Groups = append(r.Groups, v.historyEntry(entry, v.Wide || h.Path != ""))
 	}
 	return r
+}
+
+// precedingChange returns the remark about the newest change before the period of --since, or none for nil.
+func precedingChange(preceding *history.Preceding) []string {
+	if preceding == nil {
+		return nil
+	}
+	const format = "The change before that time is %.10s, committed at %s. Git records no pushes, so a fast-forward can have brought it later."
+	return []string{fmt.Sprintf(format, preceding.ID, preceding.Arrived.UTC().Format("2006-01-02 15:04 MST"))}
 }
 
 // behindUpstream returns the sentence for a clone that is behind its upstream branch, or "" for nil.

@@ -8,6 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/hunks"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/origin"
@@ -19,6 +20,9 @@ import (
 // path, such as "a.b.c: 1", and a list or text that was copied from a lower layer shows only its differences. With
 // Wide, it shows the lines as they are in the file, and where each value comes from.
 func (v View) editedFiles(a *appedit.EditResult) (groups []report.Group) {
+	if a.Reverted != nil {
+		return []report.Group{v.revertedFiles(a.Reverted)}
+	}
 	files := slices.Concat([]appedit.EditedFile{{File: a.Change.File, Lines: a.Change.Lines}}, a.OtherFiles)
 	if v.Wide {
 		for _, f := range files {
@@ -38,6 +42,22 @@ func (v View) editedFiles(a *appedit.EditResult) (groups []report.Group) {
 	last := &groups[len(groups)-1]
 	last.Diff = append(last.Diff, v.first(d.otherValues(), maxValueLines)...)
 	return groups
+}
+
+// revertedFiles lists the files that an undo gives their earlier lines.
+func (v View) revertedFiles(files []appedit.RevertedFile) report.Group {
+	var lines []string
+	for _, f := range files {
+		switch f.Change {
+		case manifest.Added:
+			lines = append(lines, "+ "+f.File)
+		case manifest.Removed:
+			lines = append(lines, "- "+f.File)
+		default:
+			lines = append(lines, "  "+f.File)
+		}
+	}
+	return report.Group{Title: "REVERTED FILES", Diff: v.first(lines, maxDiffLines)}
 }
 
 // numbered returns changed lines as the file has them, each with its number.

@@ -251,10 +251,10 @@ rules:
     kubectl apl render wiki > objects.yaml
 
 - id: undo-overwrites
-  severity: warning
+  severity: error
   class: harm
-  meaning: an undo also takes back later changes
-  cause: A later commit has changed a value that the undo takes back, so that change is lost too.
-  fix: Take back only what you mean, with `kubectl apl values APP --set` or `--unset`.
+  meaning: an undo would also take back a later change
+  cause: A later commit has changed a value or a line that the undo takes back, so that change would be lost too. `undo` writes nothing, also with `--yes`.
+  fix: Take the later commit back first. Or set the value that you mean, with `kubectl apl values APP --set` or `kubectl apl set`.
   example: |-
     kubectl apl history wiki

@@ -1,0 +1,130 @@
+package undo
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+// RuleOverwrites is the rule for an undo that would take a later change back too.
+const RuleOverwrites = "undo-overwrites"
+
+// editor fills a Result with the edit of a change.
+type editor struct {
+	change change
+	*Result
+	repo appedit.Repo
+	dir  string
+}
+
+func (e editor) edit(ctx context.Context) (err error) {
+	if err := e.checkUnfinished(ctx); err != nil {
+		return err
+	}
+	if overrides := e.change.overrides; overrides != nil && len(overrides.Conflicts) > 0 {
+		first := overrides.Conflicts[0]
+		return e.refuseConflict(ctx, conflict{
+			MissedField: appedit.MissedField{App: first.App.String(), Field: first.Key}, commit: first.Commit, isOfPlatform: first.IsOfPlatform,
+		})
+	}
+	switch {
+	case e.change.objects == nil:
+		e.Edits, err = appedit.EditEach(ctx, e.repo, e.editsOfOverrides(), e.Request)
+		return err
+	case e.DoneBy != "":
+		return e.revert(ctx, appedit.Revert{})
+	}
+	return e.editObjects(ctx)
+}
+
+// checkUnfinished refuses to push the commit of an earlier run, if a rebase has put a newer change below it.
+func (e editor) checkUnfinished(ctx context.Context) error {
+	if e.DoneBy == "" || !e.Request.Write.Push || e.Request.WhyNotMeant == nil {
+		return nil
+	}
+	if !e.change.clone.IsUnpushed(ctx, e.DoneBy) {
+		return nil
+	}
+	why, err := e.Request.WhyNotMeant(ctx, e.DoneBy+"^")
+	if err != nil || why == "" {
+		return err
+	}
+	const format = "commit %.10s of an earlier run is not pushed, because below it %s; take it back with %s, or publish it with %s"
+	back := finding.Git(e.dir, "revert", fmt.Sprintf("%.10s", e.DoneBy))
+	return releases.NotLastError{Cause: finding.Errorf(format, e.DoneBy, why, back, e.Retry.With("--push"))}
+}
+
+// editsOfOverrides returns the edits of the platform's own apps.
+func (e editor) editsOfOverrides() (edits []appedit.AppEdit) {
+	if e.change.overrides == nil {
+		return nil
+	}
+	for _, edit := range e.change.overrides.Edits {
+		edit.Request.Helm = e.Request.Helm
+		edits = append(edits, appedit.AppEdit{App: edit.App.String(), Request: edit.Request})
+	}
+	return edits
+}
+
+// conflict is a field, a key or a file that a later commit has changed again. Its MissedField has no reason yet.
+type conflict struct {
+	appedit.MissedField
+	// commit is "" if it is not known. isOfPlatform is true if App Platform has made it, so that no undo takes it back.
+	commit       string
+	isOfPlatform bool
+}
+
+// refuseConflict is what every kind of repository does at a later change: it writes nothing, and names that commit.
+func (e editor) refuseConflict(ctx context.Context, c conflict) error {
+	e.Later = c.commit
+	by := "a later commit"
+	if c.commit != "" {
+		by = fmt.Sprintf("the later commit %.10s", c.commit)
+	}
+	c.Reason = by + " has changed it again [" + RuleOverwrites + "]"
+	next := "see what it takes to undo the later commit first: " + e.change.command(c.commit)
+	if c.commit == "" || c.isOfPlatform {
+		next = "see the later change, and the earlier value: " + finding.Command("kubectl apl history", c.App)
+	}
+	if err := e.refuse(ctx, c.MissedField, next); err != nil {
+		return err
+	}
+	e.Refusal = phrase.Join(" ", c.Object, c.Field) + ": " + by + " has changed it again"
+	return nil
+}
+
+// refuse makes the result an edit without any app.
+func (e editor) refuse(ctx context.Context, missed appedit.MissedField, next ...finding.Advice) (err error) {
+	e.Edits, err = appedit.EditEach(ctx, e.repo, nil, e.Request)
+	if err != nil {
+		return err
+	}
+	e.Objects = &appedit.ObjectChange{Changed: []appedit.ObjectName{}, Missed: []appedit.MissedField{missed}, IsWhole: true}
+	e.Refusal = causeOf(e.Edits)
+	e.Next = next
+	return nil
+}
+
+// causeOf returns the first reason why no file can take an edit, or "".
+func causeOf(edits *appedit.Edits) string {
+	if edits.MissesFields() {
+		missed := edits.Objects.Missed[0]
+		return phrase.Join(": ", phrase.Join(" ", missed.Object, missed.Field), missed.Reason)
+	}
+	if i := slices.IndexFunc(edits.Apps, func(a *appedit.EditResult) bool { return a.NoPlace != nil }); i >= 0 {
+		return edits.Apps[i].NoPlace.Reason
+	}
+	return ""
+}
+
+// caution adds a sentence to the Caution.
+func (e editor) caution(sentence string) { e.Caution = phrase.Join(" ", e.Caution, sentence) }
+
+// forAllApps returns the command that takes the commit back without names.
+func (e editor) forAllApps() finding.Advice { return history.UndoCommand(e.Commit, nil) }
