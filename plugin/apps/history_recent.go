@@ -99,7 +99,7 @@ func (o *historyOptions) listRecentOfPlatform(ctx context.Context, tree *repotre
 	if len(recent.Entries) > 0 {
 		end := r
 		r = o.View().RecentEntries(recent, 0)
-		r.Remarks = end.Remarks
+		r.Add(end.Groups...)
 		r.Next = end.Next
 	}
 	return o.Finish(r, recent, false, cli.Outcome{})

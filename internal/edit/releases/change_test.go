@@ -66,3 +66,36 @@ func TestStray(t *testing.T) {
 		fixture.Same(t, edited, isStray, want)
 	}
 }
+
+func TestStrayIgnoresTheOrderOfVariables(t *testing.T) {
+	list := func(name, second string) string { return name + ": [{name: A}, {name: B, value: " + second + "}]" }
+	for name, want := range map[string]bool{"env": false, "initContainers": true} {
+		today := settings(list(name, "new"))
+		inverse := Change{before: settings(list(name, "old")), after: today}.InverseOn(today)
+		_, isStray := inverse.Stray(today, settings(name+": [{name: B, value: old}, {name: A}]"))
+		fixture.Same(t, name, isStray, want)
+	}
+}
+
+func TestOutcome(t *testing.T) {
+	for name, tc := range map[string]struct {
+		before, after, today, reverted string
+		want                           Outcome
+	}{
+		"the revert restores the field":    {"a: 1", "a: 2", "a: 2, b: 3", "a: 1, b: 3", Outcome{}},
+		"the revert removes the object":    {"", "a: 1", "a: 1", "", Outcome{}},
+		"the field is back already":        {"a: 1", "a: 2", "a: 1", "a: 1", Outcome{WasDone: true}},
+		"a shared file keeps one field":    {"a: 1, b: 1", "a: 2, b: 2", "a: 2, b: 2", "a: 1, b: 2", Outcome{IsLeft: true}},
+		"a shared file keeps the object":   {"", "a: 1", "a: 1", "a: 1", Outcome{IsLeft: true}},
+		"a later override wins":            {"a: 1", "a: 2", "a: 3", "a: 3", Outcome{HasConflict: true}},
+		"a later line has half the value":  {"i: web-1", "i: web-2", "i: shop-2", "i: shop-1", Outcome{HasSideEffect: true}},
+		"a later value was overridden":     {"a: 1", "a: 2", "a: 2", "a: 3", Outcome{HasNewValue: true, HasSideEffect: true}},
+		"the revert changes another field": {"a: 1, b: 1", "a: 2, b: 1", "a: 2, b: 1", "a: 1, b: 0", Outcome{HasSideEffect: true}},
+	} {
+		flags := func(o Outcome) []bool {
+			return []bool{o.WasDone, o.IsLeft, o.HasConflict, o.HasNewValue, o.HasSideEffect}
+		}
+		got := Change{before: settings(tc.before), after: settings(tc.after)}.outcome(settings(tc.today), settings(tc.reverted))
+		fixture.Same(t, name, flags(got), flags(tc.want))
+	}
+}

@@ -28,13 +28,13 @@ type Outcome struct {
 	HasNewValue bool
 	// HasSideEffect is true if the revert changes a field to another value than it had before the commit.
 	HasSideEffect bool
-	// conflict is a field that a later commit has changed again, and that the revert leaves as it is. It can be nil.
-	conflict *Conflict
+	// HasConflict is true if a later commit has changed one of the fields again, so that the revert does not reach it.
+	HasConflict bool
+
+	// conflict is the first such field.
+	conflict Conflict
 	today    *version
 }
-
-// HasConflict reports whether a later commit has changed one of the fields again, so that the revert does not reach it.
-func (o Outcome) HasConflict() bool { return o.conflict != nil }
 
 // Outcomes returns the Outcome of each app. reverted is a commit on top of HEAD, or "" if no file is reverted.
 func (u *Undo) Outcomes(ctx context.Context, reverted string) (outcomes []Outcome, _ error) {
@@ -88,8 +88,9 @@ func (c Change) outcome(today, reverted []manifest.Text) (o Outcome) {
 		switch {
 		case !isOld:
 			o.HasNewValue = true
-		case o.conflict == nil && !revert.changesField(conflict, reverted):
-			o.conflict = &conflict
+		case !o.HasConflict && !revert.changesField(conflict, reverted):
+			o.HasConflict = true
+			o.conflict = conflict
 		}
 	}
 	undone := c.objects(reverted)
@@ -183,7 +184,7 @@ type LaterChange struct {
 
 // LaterChangeOf finds the commit that has caused the conflict of an outcome.
 func (u *Undo) LaterChangeOf(ctx context.Context, o Outcome) (LaterChange, error) {
-	t, conflict := o.transition, *o.conflict
+	t, conflict := o.transition, o.conflict
 	s := secretsOf(ctx, u.request.Detector, t.earlier, t.later, o.today)
 	id := conflict.ID
 	id.Name = workload.WithoutHash(id)

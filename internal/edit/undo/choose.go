@@ -189,7 +189,7 @@ func (r Request) whyNotLast(chosen string) func(context.Context, string) (string
 		if err != nil || newer == "" {
 			return "", err
 		}
-		return fmt.Sprintf("the last change is %.10s, and not the %.10s that the undo takes back", newer, chosen), nil
+		return fmt.Sprintf("the undo is no longer that of the last change, which is %.10s", newer), nil
 	}
 }
 

@@ -55,7 +55,7 @@ func (e editor) checkUnfinished(ctx context.Context) error {
 	if err != nil || why == "" {
 		return err
 	}
-	const format = "commit %.10s of an earlier run is not pushed, because below it %s; take it back with %s, or publish it with %s"
+	const format = "commit %.10s of an earlier run was not pushed, because %s; take it back with %s, or publish it with %s"
 	back := finding.Git(e.dir, "revert", fmt.Sprintf("%.10s", e.DoneBy))
 	return releases.NotLastError{Cause: finding.Errorf(format, e.DoneBy, why, back, e.Retry.With("--push"))}
 }

@@ -168,7 +168,7 @@ const (
 // apps is no reason to refrain.
 func nextStep(outcomes []releases.Outcome, f files, searches bool) (step, releases.Outcome) {
 	count := func(matches func(releases.Outcome) bool) int { return len(group.Where(outcomes, matches)) }
-	conflicts := group.Where(outcomes, releases.Outcome.HasConflict)
+	conflicts := group.Where(outcomes, hasConflict)
 	left := group.Where(outcomes, func(o releases.Outcome) bool { return o.IsLeft })
 	areDone := count(func(o releases.Outcome) bool { return o.WasDone }) == len(outcomes)
 	isEmpty := len(f.reverted) == 0
@@ -190,6 +190,8 @@ func nextStep(outcomes []releases.Outcome, f files, searches bool) (step, releas
 	}
 	return stepRevert, releases.Outcome{}
 }
+
+func hasConflict(o releases.Outcome) bool { return o.HasConflict }
 
 // revert checks a revert, together with the edits of overrides.
 func (e editor) revert(ctx context.Context, revert appedit.Revert) (err error) {
@@ -247,7 +249,7 @@ func (e editor) search(ctx context.Context, revert appedit.Revert, outcomes []re
 // cautionOfLaterValues names the apps in which later commits keep a revert from restoring a field.
 func (e editor) cautionOfLaterValues(outcomes []releases.Outcome) {
 	var apps []string
-	for _, o := range group.Where(outcomes, func(o releases.Outcome) bool { return o.HasConflict() || o.HasNewValue }) {
+	for _, o := range group.Where(outcomes, func(o releases.Outcome) bool { return o.HasConflict || o.HasNewValue }) {
 		apps = append(apps, o.App)
 	}
 	if apps != nil {
@@ -266,7 +268,7 @@ func (e editor) stopAtConflict(ctx context.Context, file string) error {
 	if !slices.ContainsFunc(outcomes, func(o releases.Outcome) bool { return !o.WasDone }) {
 		return e.revert(ctx, appedit.Revert{})
 	}
-	if i := slices.IndexFunc(outcomes, releases.Outcome.HasConflict); i >= 0 && undo.IsOfNamedApps {
+	if i := slices.IndexFunc(outcomes, hasConflict); i >= 0 && undo.IsOfNamedApps {
 		return e.stopAtField(ctx, outcomes[i])
 	}
 	later, err := undo.LaterChangeOfFile(ctx, file)

@@ -18,10 +18,13 @@ import (
 // maxReason limits the characters that are shown of a commit's body, and maxUndo those of a command, without -o wide.
 const maxReason, maxUndo = 240, 800
 
+// minuteLayout is the format of the time of a commit.
+const minuteLayout = "2006-01-02 15:04"
+
 // History lists the changes of an app, with a group for each commit. since is the value of --since, or "".
 func (v View) History(h *history.Report, since string) *report.Report {
 	subject := phrase.Join(" of ", h.Path, h.App)
-	r := &report.Report{Summary: behindUpstream(h.Behind), Remarks: precedingChange(h.Preceding), Next: stepToPull(h.Behind)}
+	r := &report.Report{Summary: behindUpstream(h.Behind), Next: stepToPull(h.Behind)}
 	r.Verdict = fmt.Sprintf("%s: %s, newest first.", subject, finding.Count(len(h.Entries), "commit"))
 	if len(h.Entries) == 0 {
 		r.Verdict = subject + ": no commit sets it" + inTheLast(since) + "."
@@ -33,16 +36,18 @@ func (v View) History(h *history.Report, since string) *report.Report {
 		}
 		r.Groups = append(r.Groups, v.historyEntry(entry, v.Wide || h.Path != ""))
 	}
+	r.Add(precedingChange(h.Preceding))
 	return r
 }
 
-// precedingChange returns the remark about the newest change before the period of --since, or none for nil.
-func precedingChange(preceding *history.Preceding) []string {
+// precedingChange names the newest change before the period of --since. The group is empty for nil.
+func precedingChange(preceding *history.Preceding) (g report.Group) {
 	if preceding == nil {
-		return nil
+		return g
 	}
 	const format = "The change before that time is %.10s, committed at %s. Git records no pushes, so a fast-forward can have brought it later."
-	return []string{fmt.Sprintf(format, preceding.ID, preceding.Arrived.UTC().Format("2006-01-02 15:04 MST"))}
+	g.Line(format, preceding.ID, preceding.Arrived.Local().Format(minuteLayout))
+	return g
 }
 
 // behindUpstream returns the sentence for a clone that is behind its upstream branch, or "" for nil.
@@ -126,7 +131,7 @@ func isLongList(value *history.Value) bool {
 }
 
 func commitTitle(c history.Commit) string {
-	date := cmp.Or(c.Arrived, c.Date).Local().Format("2006-01-02 15:04")
+	date := cmp.Or(c.Arrived, c.Date).Local().Format(minuteLayout)
 	if c.Cause == history.Unknown {
 		return date + " or earlier: this shallow clone starts at " + shortCommit(c.ID)
 	}

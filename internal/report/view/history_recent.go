@@ -44,7 +44,8 @@ func (v View) recentEntry(e releases.RecentEntry) report.Group {
 
 // EndOfRecent returns what follows the commits of all apps. since is the value of --since, or "".
 func (v View) EndOfRecent(recent *releases.Recent, limit int, since string) *report.Report {
-	r := &report.Report{Continues: len(recent.Entries) > 0, Remarks: precedingChange(recent.Preceding), Next: stepToPull(recent.Behind)}
+	r := &report.Report{Continues: len(recent.Entries) > 0, Next: stepToPull(recent.Behind)}
+	r.Add(precedingChange(recent.Preceding))
 	switch {
 	case recent.Undo != "":
 		r.Next = append(r.Next, WayBack("bring the removed app back: ", recent.Undo, recent.UndoNote)...)

@@ -138,7 +138,8 @@ func imageChange(image releases.Image) string {
 // EndOfReleases returns what follows the entries of a history that was read with a limit. since is the value of --since, or "".
 func (v View) EndOfReleases(h *releases.History, limit int, since string) *report.Report {
 	within := inTheLast(since)
-	r := &report.Report{Continues: len(h.Entries) > 0, Remarks: precedingChange(h.Preceding)}
+	r := &report.Report{Continues: len(h.Entries) > 0}
+	r.Add(precedingChange(h.Preceding))
 	switch {
 	case r.Continues:
 	case h.More:
