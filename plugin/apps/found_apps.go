@@ -3,7 +3,7 @@ package apps
 import (
 	"context"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
@@ -70,7 +70,7 @@ func (o *repoOptions) openPast(ctx context.Context, names ...string) (pastApps, 
 	if err != nil {
 		return pastApps{}, err
 	}
-	clone, err := history.Open(ctx, found.repo.Root)
+	clone, err := gitlog.Open(ctx, found.repo.Root)
 	if err == nil {
 		_, err = clone.Head(ctx)
 	}

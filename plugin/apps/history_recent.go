@@ -86,14 +86,14 @@ func (o *historyOptions) listRecentOfPlatform(ctx context.Context, tree *repotre
 	if err != nil {
 		return err
 	}
-	recent := releases.NewRecent(ctx, clone)
+	recent := releases.NewRecent(ctx, clone.Repo)
 	if inventory.HasAddOns(files.Files) {
 		recent, err = o.readRecent(ctx, limit, func(*releases.Recent) error { return nil })
 		if err != nil {
 			return err
 		}
 	}
-	recent.Join(ctx, clone, ofPlatform, limit)
+	recent.Join(ctx, clone.Repo, ofPlatform, limit)
 	recent.NotePreceding(preceding)
 	r := o.View().EndOfRecent(recent, limit, o.since)
 	if len(recent.Entries) > 0 {

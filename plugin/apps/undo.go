@@ -13,6 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/applist"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/undo"
@@ -106,7 +107,7 @@ func (o *undoOptions) request(ctx context.Context, names []string) (request undo
 		return request, false, err
 	}
 	defer tree.Close()
-	request.Clone, err = history.Open(ctx, tree.Dir)
+	request.Clone, err = gitlog.Open(ctx, tree.Dir)
 	if err != nil {
 		return request, false, err
 	}

@@ -40,14 +40,14 @@ var followsSettings = regexp.MustCompile(`(?m)^Follows settings commit ([0-9a-f]
 const consoleSubject = "otomi-api commit by "
 
 func (c *commit) subject() string {
-	subject, _, _ := strings.Cut(c.message, "\n")
+	subject, _, _ := strings.Cut(c.Message, "\n")
 	return strings.TrimSpace(subject)
 }
 
 func (c *commit) cause() Cause {
-	_, writer, _ := strings.Cut(c.message, "\nWritten by kubectl apl ")
+	_, writer, _ := strings.Cut(c.Message, "\nWritten by kubectl apl ")
 	switch {
-	case c.isCut:
+	case c.IsCut:
 		return Unknown
 	case strings.HasPrefix(writer, "migrate"):
 		return Move
@@ -55,7 +55,7 @@ func (c *commit) cause() Cause {
 		return Rollback
 	case strings.HasPrefix(writer, "collect"):
 		return Submission
-	case strings.HasPrefix(writer, "reconcile"), c.author == controllerstatus.Name:
+	case strings.HasPrefix(writer, "reconcile"), c.Author == controllerstatus.Name:
 		return Platform
 	}
 	return Edit
@@ -63,26 +63,26 @@ func (c *commit) cause() Cause {
 
 // describe returns what a commit says about an app. The hide function masks the secrets in a text.
 func (c *commit) describe(id app.ID, hide func(string) string) Commit {
-	out := Commit{ID: c.id, Date: c.date, Arrived: c.arrived, Cause: c.cause()}
+	out := Commit{ID: c.ID, Date: c.Date, Arrived: c.Arrived, Cause: c.cause()}
 	switch out.Cause {
 	case Unknown:
 		return out
 	case Submission:
-		_, rest, _ := strings.Cut(c.message, "\n* "+id.String()+": submitted by ")
+		_, rest, _ := strings.Cut(c.Message, "\n* "+id.String()+": submitted by ")
 		submitter, _, _ := strings.Cut(rest, "\n")
 		out.Submitter = hide(submitter)
 	case Edit:
-		_, body, _ := strings.Cut(c.message, "\n")
+		_, body, _ := strings.Cut(c.Message, "\n")
 		out.Body = hide(strings.TrimSpace(body))
 	}
-	out.Author = hide(c.author)
+	out.Author = hide(c.Author)
 	out.Subject = hide(c.subject())
 	return out
 }
 
 // followed returns the commit of the settings that a message of apl-controller names, and whether it names one.
 func (c *commit) followed() (Setting, bool) {
-	match := followsSettings.FindStringSubmatch(c.message)
+	match := followsSettings.FindStringSubmatch(c.Message)
 	if match == nil {
 		return Setting{}, false
 	}

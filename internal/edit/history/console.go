@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -21,7 +22,7 @@ func (p *player) noteSettings(n *node) {
 	for _, parent := range n.parents {
 		edits = append(edits, parent.state().settingsEdits...)
 	}
-	editsSettings := slices.ContainsFunc(n.files, func(f fileChange) bool { return slices.Contains(p.settingsFiles, f.path) })
+	editsSettings := slices.ContainsFunc(n.Files, func(f gitlog.ChangedFile) bool { return slices.Contains(p.settingsFiles, f.Path) })
 	if editsSettings && len(n.parents) == 1 && n.cause() == Edit && n.subject() != liveapps.OperatorCommitSubject {
 		edits = append(edits, n)
 	}
@@ -48,20 +49,20 @@ func (p *player) findConsoleUsers(ctx context.Context, n *node) {
 	var edits []*node
 	for _, edit := range n.state.settingsEdits {
 		switch {
-		case edit.id == named.Commit:
+		case edit.ID == named.Commit:
 			edits = append(edits, edit)
-		case !p.followed[edit.id] && n.event != Added:
+		case !p.followed[edit.ID] && n.event != Added:
 			edits = append(edits, edit)
-			n.follows = append(n.follows, newSetting(edit.id, edit.author, edit.subject()))
+			n.follows = append(n.follows, newSetting(edit.ID, edit.Author, edit.subject()))
 		}
-		p.followed[edit.id] = true
+		p.followed[edit.ID] = true
 	}
 	if upgrade := n.upgradeCause(); upgrade != nil && cause == Platform {
 		n.creditUpgrade(upgrade)
 	}
 	p.updateWithoutName = ""
 	if !hasNamed {
-		p.updateWithoutName = n.id
+		p.updateWithoutName = n.ID
 	}
 	isByOther := func(s Setting) bool { return s.User != named.User }
 	if hasNamed && !named.Earlier && !slices.ContainsFunc(n.follows, isByOther) {
@@ -77,9 +78,9 @@ func (p *player) findConsoleUsers(ctx context.Context, n *node) {
 
 // creditUpgrade puts the commit that has set the platform's version first among those that a node follows.
 func (n *node) creditUpgrade(upgrade *node) {
-	setting := newSetting(upgrade.id, upgrade.author, upgrade.subject())
+	setting := newSetting(upgrade.ID, upgrade.Author, upgrade.subject())
 	setting.SetsVersion = true
-	n.follows = slices.DeleteFunc(n.follows, func(s Setting) bool { return s.Earlier || strings.HasPrefix(upgrade.id, s.Commit) })
+	n.follows = slices.DeleteFunc(n.follows, func(s Setting) bool { return s.Earlier || strings.HasPrefix(upgrade.ID, s.Commit) })
 	n.follows = slices.Insert(n.follows, 0, setting)
 }
 
@@ -94,12 +95,12 @@ func (p *player) wasFollowed(ctx context.Context, id string) bool {
 // credit names the user of an edit of the settings for those changes that give a key of the same name the same value.
 func (p *player) credit(ctx context.Context, edit *node, changes []change) {
 	set := map[values.Step][]any{}
-	for _, file := range edit.files {
-		if !slices.Contains(p.settingsFiles, file.path) {
+	for _, file := range edit.Files {
+		if !slices.Contains(p.settingsFiles, file.Path) {
 			continue
 		}
-		after := p.readSettings(ctx, file.after)
-		for _, path := range values.Differences(p.readSettings(ctx, file.before), after, math.MaxInt) {
+		after := p.readSettings(ctx, file.After)
+		for _, path := range values.Differences(p.readSettings(ctx, file.Before), after, math.MaxInt) {
 			if value, found := values.Lookup(after, path); found {
 				key := path[len(path)-1]
 				set[key] = append(set[key], value)
@@ -109,7 +110,7 @@ func (p *player) credit(ctx context.Context, edit *node, changes []change) {
 	for i, c := range changes {
 		isSame := func(value any) bool { return c.after != nil && values.Equal(value, c.after.Value) }
 		if slices.ContainsFunc(set[c.path[len(c.path)-1]], isSame) {
-			changes[i].consoleUser = newSetting(edit.id, edit.author, edit.subject()).User
+			changes[i].consoleUser = newSetting(edit.ID, edit.Author, edit.subject()).User
 		}
 	}
 }

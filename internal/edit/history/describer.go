@@ -1,6 +1,7 @@
 package history
 
 import (
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
@@ -17,6 +18,6 @@ func NewDescriber(secrets *mask.Masker) Describer {
 
 // Describe returns the author, the cause and the message of a commit.
 func (d Describer) Describe(c filelog.Commit, id app.ID) *Commit {
-	logged := &commit{id: c.ID, author: c.Author, message: c.Message, date: c.Date, isCut: c.IsCut}
+	logged := &commit{gitlog.Commit{ID: c.ID, Author: c.Author, Message: c.Message, Date: c.Date, IsCut: c.IsCut}}
 	return new(logged.describe(id, d.masker.text))
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
@@ -24,10 +25,10 @@ type Report struct {
 	Kind       string `json:"kind"`
 	App        string `json:"app"`
 	// Path is the key that the entries are limited to.
-	Path      string     `json:"path,omitempty"`
-	Entries   []Entry    `json:"entries"`
-	Behind    *Behind    `json:"behind,omitempty"`
-	Preceding *Preceding `json:"preceding,omitempty"`
+	Path      string            `json:"path,omitempty"`
+	Entries   []Entry           `json:"entries"`
+	Behind    *gitlog.Behind    `json:"behind,omitempty"`
+	Preceding *gitlog.Preceding `json:"preceding,omitempty"`
 }
 
 // KeepSince leaves out the entries that have arrived before a time, and notes the newest of them.
@@ -35,7 +36,7 @@ func (r *Report) KeepSince(since time.Time) {
 	isOlder := func(e Entry) bool { return e.Arrived.Before(since) }
 	if older := group.Where(r.Entries, isOlder); len(older) > 0 {
 		newest := slices.MaxFunc(older, func(a, b Entry) int { return a.Arrived.Compare(b.Arrived) })
-		r.Preceding = &Preceding{ID: newest.ID, Arrived: newest.Arrived}
+		r.Preceding = &gitlog.Preceding{ID: newest.ID, Arrived: newest.Arrived}
 	}
 	r.Entries = slices.DeleteFunc(r.Entries, isOlder)
 }
@@ -134,8 +135,8 @@ func (r *Repo) Read(ctx context.Context, request Request) (*History, error) {
 	player := newPlayer(r, request)
 	defer player.blobs.Close()
 	// In a clone without a remote, this walks all commits too, so it runs beside the log.
-	walked := concurrent.Start(func() (func(commit string) bool, error) { return r.unpushed(ctx), nil })
-	dated := concurrent.Start(func() (arrivals, error) { return r.readArrivals(ctx) })
+	walked := concurrent.Start(func() (func(commit string) bool, error) { return r.Unpushed(ctx), nil })
+	dated := concurrent.Start(func() (gitlog.Arrivals, error) { return r.ReadArrivals(ctx) })
 	// Without --full-history, git leaves out the commits that a merge has discarded, and that merge too.
 	commits, err := r.log(ctx, player.paths(), "--parents", "--date-order", "-m", "--full-history")
 	if err != nil {
@@ -150,7 +151,7 @@ func (r *Repo) Read(ctx context.Context, request Request) (*History, error) {
 	if err != nil {
 		return nil, err
 	}
-	arrived.note(commits)
+	noteArrivals(commits, arrived)
 	walk := <-walked
 	unpushed, _ := walk.Get() // It never fails.
 	return &History{id: request.App, nodes: nodes, unpushed: unpushed, masker: newMasker(nodes), lastAt: map[string]*node{}}, nil

@@ -10,7 +10,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/valuesinput"
@@ -38,12 +37,12 @@ func (r *Repo) LastCommits(ctx context.Context, request LastRequest) (map[app.ID
 		return nil, err
 	}
 	for _, c := range last {
-		c.arrived = time.Time{} // Only a walk of all commits would tell.
+		c.Arrived = time.Time{} // Only a walk of all commits would tell.
 	}
 	described := map[app.ID]*Commit{}
 	if !request.Messages {
 		for id, c := range last {
-			described[id] = &Commit{ID: c.id, Date: c.date, Cause: c.cause()}
+			described[id] = &Commit{ID: c.ID, Date: c.Date, Cause: c.cause()}
 		}
 		return described, nil
 	}
@@ -73,8 +72,8 @@ func (r *Repo) findLast(ctx context.Context, owners map[string]app.ID) (map[app.
 			return nil, err
 		}
 		for _, c := range commits {
-			for _, file := range c.files {
-				if id, isOwned := owners[file.path]; isOwned && lacksCommit(id) {
+			for _, file := range c.Files {
+				if id, isOwned := owners[file.Path]; isOwned && lacksCommit(id) {
 					last[id] = c
 				}
 			}
@@ -86,7 +85,7 @@ func (r *Repo) findLast(ctx context.Context, owners map[string]app.ID) (map[app.
 // secretsAround returns the secrets in the apps' value files. It searches the work tree, and the versions that each
 // app's last commit has replaced, because a message can name the secret that its commit removes.
 func (r *Repo) secretsAround(ctx context.Context, last map[app.ID]*commit, request LastRequest, detector *secret.Detector) secret.Texts {
-	blobs := &gitcmd.Blobs{Git: r.git}
+	blobs := r.Blobs()
 	defer blobs.Close()
 	var mutex sync.Mutex
 	var secrets secret.Texts
@@ -112,9 +111,9 @@ func (r *Repo) secretsAround(ctx context.Context, last map[app.ID]*commit, reque
 		}
 	}
 	for c := range commits {
-		for _, file := range c.files {
-			if last[request.Owners[file.path]] == c && file.before != "" && strings.HasPrefix(file.path, layout.ValuesDir+"/") {
-				search(file.path, func() ([]byte, error) { return blobs.Read(ctx, file.before, maxFile) })
+		for _, file := range c.Files {
+			if last[request.Owners[file.Path]] == c && file.Before != "" && strings.HasPrefix(file.Path, layout.ValuesDir+"/") {
+				search(file.Path, func() ([]byte, error) { return blobs.Read(ctx, file.Before, maxFile) })
 			}
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -17,23 +18,23 @@ func link(commits []*commit) []*node {
 	for i, c := range slices.Backward(commits) {
 		n := &node{commit: c, index: i, parents: newestParents(c, byID)}
 		first := n.parents[0]
-		if len(c.parentIDs) > 1 {
+		if len(c.Parents) > 1 {
 			n.mainline = first.number
 		}
 		if len(n.parents) == 1 { // git lists a merge's differences from every parent. Keep only those from the remaining parent.
 			parentBlobs := blobs[first.node]
-			isFromOtherParent := func(f fileChange) bool { return f.before != parentBlobs[f.path] }
-			c.files = slices.DeleteFunc(c.files, isFromOtherParent)
+			isFromOtherParent := func(f gitlog.ChangedFile) bool { return f.Before != parentBlobs[f.Path] }
+			c.Files = slices.DeleteFunc(c.Files, isFromOtherParent)
 		}
-		if len(n.parents) == 1 && len(c.files) == 0 {
-			byID[c.id] = first.node
+		if len(n.parents) == 1 && len(c.Files) == 0 {
+			byID[c.ID] = first.node
 			continue
 		}
 		blobs[n] = maps.Clone(blobs[first.node])
-		for _, file := range c.files {
-			blobs[n][file.path] = file.after
+		for _, file := range c.Files {
+			blobs[n][file.Path] = file.After
 		}
-		byID[c.id] = n
+		byID[c.ID] = n
 		nodes = append(nodes, n)
 	}
 	slices.Reverse(nodes)
@@ -44,7 +45,7 @@ func link(commits []*commit) []*node {
 // it returns one parent with a nil node, so the result is never empty.
 func newestParents(c *commit, byID map[string]*node) []parent {
 	var parents []parent
-	for i, id := range c.parentIDs {
+	for i, id := range c.Parents {
 		next := byID[id]
 		if slices.ContainsFunc(parents, func(p parent) bool { return p.node.contains(next) }) {
 			continue

@@ -6,9 +6,9 @@ import (
 	"maps"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
@@ -37,18 +37,18 @@ type AppValues struct {
 
 // Recent returns at most maxCommits commits that change the files of an app, without merges, and none that has arrived before a
 // time. The last to arrive comes first. It also returns the newest commit before that time, or nil.
-func (r *Repo) Recent(ctx context.Context, workTree inventory.Repo, since time.Time, maxCommits int) (entries []RecentEntry, preceding *Preceding, _ error) {
+func (r *Repo) Recent(ctx context.Context, workTree inventory.Repo, since time.Time, maxCommits int) (entries []RecentEntry, preceding *gitlog.Preceding, _ error) {
 	dirs := []string{layout.ValuesDir, layout.ApplicationsDir}
 	commits, err := r.log(ctx, dirs, "--no-merges", "--topo-order", "--max-count="+strconv.Itoa(maxCommits))
 	if err != nil {
 		return nil, nil, err
 	}
-	arrived, err := r.readArrivals(ctx)
+	arrived, err := r.ReadArrivals(ctx)
 	if err != nil {
 		return nil, nil, err
 	}
-	arrived.note(commits)
-	slices.SortStableFunc(commits, func(a, b *commit) int { return b.arrived.Compare(a.arrived) })
+	noteArrivals(commits, arrived)
+	slices.SortStableFunc(commits, func(a, b *commit) int { return b.Arrived.Compare(a.Arrived) })
 	known := workTree.Apps()
 	for _, c := range commits {
 		owners := c.owners(known)
@@ -59,8 +59,8 @@ func (r *Repo) Recent(ctx context.Context, workTree inventory.Repo, since time.T
 		if len(commitByApp) == 0 {
 			continue
 		}
-		if c.arrived.Before(since) {
-			preceding = &Preceding{ID: c.id, Arrived: c.arrived}
+		if c.Arrived.Before(since) {
+			preceding = &gitlog.Preceding{ID: c.ID, Arrived: c.Arrived}
 			break
 		}
 		m := newMasker(nil)
@@ -70,7 +70,7 @@ func (r *Repo) Recent(ctx context.Context, workTree inventory.Repo, since time.T
 		changedApps := slices.SortedFunc(maps.Keys(commitByApp), app.Compare)
 		entry := RecentEntry{Commit: c.describe(app.ID{}, m.text), Apps: phrase.Strings(changedApps)}
 		if apps := c.overridden(known); apps != nil {
-			entry.Undo = UndoCommand(c.id, phrase.Strings(apps))
+			entry.Undo = UndoCommand(c.ID, phrase.Strings(apps))
 		}
 		entry.Values, err = r.valuesOf(ctx, c, changedApps, workTree.Helm)
 		if err != nil {
@@ -83,7 +83,7 @@ func (r *Repo) Recent(ctx context.Context, workTree inventory.Repo, since time.T
 
 // valuesOf returns RecentEntry.Values.
 func (r *Repo) valuesOf(ctx context.Context, c *commit, apps []app.ID, major helmversion.Major) (all []AppValues, _ error) {
-	if len(apps) > maxNamed || len(c.parentIDs) == 0 {
+	if len(apps) > maxNamed || len(c.Parents) == 0 {
 		return nil, nil
 	}
 	for _, id := range apps {
@@ -91,7 +91,7 @@ func (r *Repo) valuesOf(ctx context.Context, c *commit, apps []app.ID, major hel
 		if err != nil {
 			return nil, err
 		}
-		if i := slices.IndexFunc(h.nodes, func(n *node) bool { return n.id == c.id && n.event != Added }); i >= 0 {
+		if i := slices.IndexFunc(h.nodes, func(n *node) bool { return n.ID == c.ID && n.event != Added }); i >= 0 {
 			entry := h.entry(h.nodes[i], h.nodes[i].changes)
 			all = append(all, AppValues{App: id.String(), Chart: entry.Chart, Changes: entry.Changes})
 		}
@@ -105,12 +105,12 @@ func (r *Repo) readAround(ctx context.Context, c *commit, request Request) (*His
 	var commits []*commit
 	var parents []string
 	blobs := map[string]string{}
-	for _, id := range []string{c.parentIDs[0], c.id, "HEAD"} {
-		records, err := r.git.Records(ctx, nil, append([]string{"ls-tree", "-z", id, "--"}, request.Files()...)...)
+	for _, id := range []string{c.Parents[0], c.ID, "HEAD"} {
+		files, err := r.FilesAt(ctx, id, request.Files())
 		if err != nil {
 			return nil, err
 		}
-		version := &commit{id: id, author: c.author, parentIDs: parents, files: changesTo(records, blobs)}
+		version := &commit{gitlog.Commit{ID: id, Author: c.Author, Parents: parents, Files: changesTo(files, blobs)}}
 		commits = slices.Insert(commits, 0, version)
 		parents = []string{id}
 	}
@@ -120,20 +120,19 @@ func (r *Repo) readAround(ctx context.Context, c *commit, request Request) (*His
 	return &History{id: request.App, nodes: nodes, masker: newMasker(nodes), lastAt: map[string]*node{}}, err
 }
 
-// changesTo returns the changes from some blobs, which are keyed by their files, to the records of git ls-tree. It updates the blobs.
-func changesTo(records []string, blobs map[string]string) (changes []fileChange) {
+// changesTo returns the changes from some blobs, which are keyed by their paths, to the files of a commit. It updates the blobs.
+func changesTo(files []gitlog.ChangedFile, blobs map[string]string) (changes []gitlog.ChangedFile) {
 	gone := maps.Clone(blobs)
-	for _, record := range records { // MODE TYPE ID\tPATH
-		head, path, _ := strings.Cut(record, "\t")
-		blob := strings.Fields(head)[2]
-		if blob != blobs[path] {
-			changes = append(changes, fileChange{path: path, before: blobs[path], after: blob, isRegular: strings.HasPrefix(head, "100")})
+	for _, file := range files {
+		file.Before = blobs[file.Path]
+		if file.After != file.Before {
+			changes = append(changes, file)
 		}
-		blobs[path] = blob
-		delete(gone, path)
+		blobs[file.Path] = file.After
+		delete(gone, file.Path)
 	}
 	for path, blob := range gone {
-		changes = append(changes, fileChange{path: path, before: blob})
+		changes = append(changes, gitlog.ChangedFile{Path: path, Before: blob})
 		delete(blobs, path)
 	}
 	return changes
@@ -152,14 +151,14 @@ func UndoCommand(commit string, apps []string) finding.Advice {
 // the known apps.
 func (c *commit) owners(known []app.ID) map[string]app.ID {
 	owners := map[string]app.ID{}
-	for _, file := range c.files {
+	for _, file := range c.Files {
 		// Apps derives the apps from the names of the value files, so this gives the file's app, if any.
-		onlyThisFile := inventory.Repo{Files: []string{file.path}}
+		onlyThisFile := inventory.Repo{Files: []string{file.Path}}
 		for _, id := range onlyThisFile.Apps() {
-			owners[file.path] = id
+			owners[file.Path] = id
 		}
-		if i := slices.IndexFunc(known, func(id app.ID) bool { return layout.ApplicationFile(id) == file.path }); i >= 0 {
-			owners[file.path] = known[i]
+		if i := slices.IndexFunc(known, func(id app.ID) bool { return layout.ApplicationFile(id) == file.Path }); i >= 0 {
+			owners[file.Path] = known[i]
 		}
 	}
 	return owners
@@ -172,13 +171,13 @@ func (c *commit) overridden(known []app.ID) (apps []app.ID) {
 		return nil
 	}
 	for _, id := range known {
-		isEdited := func(file fileChange) bool {
-			return file.path == settings.OverridesFile(id) || file.path == layout.CustomFile(id)
+		isEdited := func(file gitlog.ChangedFile) bool {
+			return file.Path == settings.OverridesFile(id) || file.Path == layout.CustomFile(id)
 		}
-		addsOrRemovesApp := func(file fileChange) bool {
-			return file.path == layout.ManagedFile(id) && (file.before == "" || file.after == "")
+		addsOrRemovesApp := func(file gitlog.ChangedFile) bool {
+			return file.Path == layout.ManagedFile(id) && (file.Before == "" || file.After == "")
 		}
-		if slices.ContainsFunc(c.files, isEdited) && !slices.ContainsFunc(c.files, addsOrRemovesApp) {
+		if slices.ContainsFunc(c.Files, isEdited) && !slices.ContainsFunc(c.Files, addsOrRemovesApp) {
 			apps = append(apps, id)
 		}
 	}

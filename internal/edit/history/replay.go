@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
@@ -77,7 +78,7 @@ type player struct {
 
 func newPlayer(r *Repo, request Request) *player {
 	return &player{
-		Request: request, blobs: &gitcmd.Blobs{Git: r.git}, followed: map[string]bool{},
+		Request: request, blobs: r.Blobs(), followed: map[string]bool{},
 		appFiles: request.Files(), settingsFiles: rawvalues.Files(request.App),
 	}
 }
@@ -127,15 +128,15 @@ func (p *player) replay(ctx context.Context, commits []*commit) ([]*node, error)
 }
 
 // apply computes the state of a node from that of its first parent.
-func (p *player) apply(n *node, versions map[fileChange]*version) {
+func (p *player) apply(n *node, versions map[gitlog.ChangedFile]*version) {
 	s := *n.parents[0].state()
 	s.versions = maps.Clone(s.versions)
-	for _, file := range n.files {
+	for _, file := range n.Files {
 		switch v := versions[file]; {
 		case v == nil:
-			delete(s.versions, file.path)
+			delete(s.versions, file.Path)
 		case v.err == nil:
-			s.versions[file.path] = v
+			s.versions[file.Path] = v
 		case !slices.Contains(n.unreadable, v.err.Error()):
 			n.unreadable = append(n.unreadable, v.err.Error())
 		}

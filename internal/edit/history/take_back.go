@@ -5,11 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
@@ -29,7 +29,7 @@ type UndoRequest struct {
 	Commit string
 	// Log reads the earlier versions of the clone's files.
 	Log *filelog.Log
-	// HasFailed reports whether the last edit in this clone was the undo that has a mark of UndoMark, and has failed.
+	// HasFailed reports whether the last edit in this clone was the undo that has a mark of gitlog.UndoMark, and has failed.
 	HasFailed func(mark string) bool
 }
 
@@ -72,22 +72,6 @@ type AppEdit struct {
 // ErrNoChange means that no commit matches an UndoRequest.
 var ErrNoChange = errors.New("no commit changes overrides")
 
-// UndoMark returns the words by which the message of an undo names the commit that it takes back.
-func UndoMark(commit string) string { return fmt.Sprintf("Undo %.10s", commit) }
-
-// undoMark matches UndoMark at the end of a subject, or as a line of a message. It does not match in the subjects that a
-// squash lists, since a squash can do more than its undo.
-var undoMark = regexp.MustCompile(`(?m)(?:\A.*: |^)Undo ([0-9a-f]{10})$`)
-
-// undone returns the start of the ID of the commit that this one takes back, or "".
-func (c *commit) undone() string {
-	marks := undoMark.FindAllStringSubmatch(c.message, -1)
-	if len(marks) == 0 {
-		return ""
-	}
-	return marks[len(marks)-1][1]
-}
-
 // Undo finds the newest commit in which a person has changed the overrides of an app. It never passes over one that it
 // cannot take back, and takes back an unfinished undo only if the request names that.
 func (r *Repo) Undo(ctx context.Context, request UndoRequest) (*Undo, error) {
@@ -108,8 +92,8 @@ func (r *Repo) Undo(ctx context.Context, request UndoRequest) (*Undo, error) {
 func (r *Repo) EditOf(ctx context.Context, request UndoRequest, revisions string) (id, undone string, _ error) {
 	edits, err := r.newUndoFinder(request).edits(ctx, revisions, "--date-order")
 	for _, c := range edits {
-		if strings.HasPrefix(c.id, request.Commit) {
-			return c.id, c.undone(), nil
+		if strings.HasPrefix(c.ID, request.Commit) {
+			return c.ID, c.Undone(), nil
 		}
 	}
 	return "", "", err
@@ -133,11 +117,11 @@ type undoFinder struct {
 
 // edits returns the commits that change the overrides of all apps in Of, newest first by an order of git log.
 func (f undoFinder) edits(ctx context.Context, revisions, order string) ([]*commit, error) {
-	commits, err := f.repo.logOf(ctx, revisions, []string{layout.ValuesDir}, "--no-merges", order)
+	logged, err := f.repo.Log(ctx, revisions, []string{layout.ValuesDir}, "--no-merges", order)
 	if err != nil {
 		return nil, err
 	}
-	return slices.DeleteFunc(commits, func(c *commit) bool {
+	return slices.DeleteFunc(commitsOf(logged), func(c *commit) bool {
 		apps := c.overridden(f.known)
 		isLacking := func(id app.ID) bool { return !slices.Contains(apps, id) }
 		return apps == nil || slices.ContainsFunc(f.Of, isLacking)
@@ -146,14 +130,14 @@ func (f undoFinder) edits(ctx context.Context, revisions, order string) ([]*comm
 
 // named takes back the commit of the request, unless the last change of its apps has done that.
 func (f undoFinder) named(ctx context.Context, edits []*commit) (*Undo, error) {
-	i := slices.IndexFunc(edits, func(c *commit) bool { return strings.HasPrefix(c.id, f.Commit) })
+	i := slices.IndexFunc(edits, func(c *commit) bool { return strings.HasPrefix(c.ID, f.Commit) })
 	if i < 0 {
 		return nil, ErrNoChange
 	}
 	apps := edits[i].overridden(f.known)
 	isOfApps := func(id app.ID) bool { return slices.Contains(apps, id) }
 	last := edits[slices.IndexFunc(edits, func(c *commit) bool { return slices.ContainsFunc(c.overridden(f.known), isOfApps) })]
-	if undone := last.undone(); undone != "" && strings.HasPrefix(edits[i].id, undone) {
+	if undone := last.Undone(); undone != "" && strings.HasPrefix(edits[i].ID, undone) {
 		return f.doneBy(last), nil
 	}
 	return f.invert(ctx, edits[i])
@@ -165,29 +149,29 @@ func (f undoFinder) newest(ctx context.Context, edits []*commit) (*Undo, error) 
 		return nil, ErrNoChange
 	}
 	newest := edits[0]
-	isUnpushed := f.repo.unpushed(ctx)
+	isUnpushed := f.repo.Unpushed(ctx)
 	// A pull that merges can put the commits of others before the user's own.
-	own := slices.IndexFunc(edits, func(c *commit) bool { return isUnpushed(c.id) })
+	own := slices.IndexFunc(edits, func(c *commit) bool { return isUnpushed(c.ID) })
 	switch {
-	case own >= 0 && edits[own].undone() != "":
+	case own >= 0 && edits[own].Undone() != "":
 		return f.doneBy(edits[own]), nil
-	case newest.undone() != "" && f.HasFailed(UndoMark(newest.undone())):
+	case newest.Undone() != "" && f.HasFailed(gitlog.UndoMark(newest.Undone())):
 		return f.doneBy(newest), nil
 	}
 	byMerges, err := f.edits(ctx, "HEAD", "--topo-order")
 	if err != nil {
 		return nil, err
 	}
-	if merged := byMerges[0]; merged.id != newest.id {
+	if merged := byMerges[0]; merged.ID != newest.ID {
 		return nil, finding.Errorf("commit %.10s is the newest change of overrides, but %.10s was merged after it; choose one with --commit, as %s lists them",
-			newest.id, merged.id, finding.Command("kubectl apl history"))
+			newest.ID, merged.ID, finding.Command("kubectl apl history"))
 	}
 	return f.invert(ctx, newest)
 }
 
 // doneBy returns the undo that a commit has made.
 func (f undoFinder) doneBy(c *commit) *Undo {
-	undo := &Undo{Commit: Commit{ID: c.undone()}, DoneBy: c.id}
+	undo := &Undo{Commit: Commit{ID: c.Undone()}, DoneBy: c.ID}
 	for _, id := range c.overridden(f.known) {
 		undo.Edits = append(undo.Edits, AppEdit{App: id})
 	}
@@ -196,7 +180,7 @@ func (f undoFinder) doneBy(c *commit) *Undo {
 
 // invert returns the undo of a commit.
 func (f undoFinder) invert(ctx context.Context, c *commit) (*Undo, error) {
-	undo := &Undo{BringsBack: c.undone()}
+	undo := &Undo{BringsBack: c.Undone()}
 	for _, id := range c.overridden(f.known) {
 		if err := f.invertApp(ctx, undo, c, f.requests[id]); err != nil {
 			return nil, err
@@ -204,7 +188,7 @@ func (f undoFinder) invert(ctx context.Context, c *commit) (*Undo, error) {
 	}
 	if undo.Edits == nil {
 		const format = "commit %.10s changes no override, only comments or layout; take it back with git revert %.10[1]s, or choose an older one with --commit"
-		return nil, fmt.Errorf(format, c.id)
+		return nil, fmt.Errorf(format, c.ID)
 	}
 	return undo, nil
 }
@@ -216,12 +200,12 @@ func (f undoFinder) invertApp(ctx context.Context, undo *Undo, c *commit, of Req
 		return err
 	}
 	var changes []change
-	i := slices.IndexFunc(h.nodes, func(n *node) bool { return n.id == c.id })
+	i := slices.IndexFunc(h.nodes, func(n *node) bool { return n.ID == c.ID })
 	if i >= 0 { // A commit that changes only overrides.yaml is no part of the history of values.
 		changes = h.nodes[i].changes
 	}
 	if i >= 0 && h.nodes[i].unreadable != nil {
-		return fmt.Errorf("commit %.10s has left a value file of %s invalid; take it back with git revert %.10[1]s", c.id, h.id)
+		return fmt.Errorf("commit %.10s has left a value file of %s invalid; take it back with git revert %.10[1]s", c.ID, h.id)
 	}
 	var request valuesedit.Request
 	request.Restore, err = f.restoreChoices(ctx, c, of, h)
@@ -249,8 +233,8 @@ func (f undoFinder) invertApp(ctx context.Context, undo *Undo, c *commit, of Req
 	}
 	for _, key := range overwritten {
 		conflict := Conflict{App: h.id, Key: h.masker.PathText(key)}
-		if later := h.last(key); later != nil && later.id != c.id && f.repo.Contains(ctx, later.id, c.id) {
-			conflict.Commit = later.id
+		if later := h.last(key); later != nil && later.ID != c.ID && f.repo.Contains(ctx, later.ID, c.ID) {
+			conflict.Commit = later.ID
 			conflict.IsOfPlatform = later.overridden(f.known) == nil
 		}
 		undo.Conflicts = append(undo.Conflicts, conflict)
@@ -262,19 +246,19 @@ func (f undoFinder) invertApp(ctx context.Context, undo *Undo, c *commit, of Req
 
 // restoreChoices takes back what a commit did to the keys of an app that follow the platform, or are kept.
 func (f undoFinder) restoreChoices(ctx context.Context, c *commit, of Request, h *History) (all []overridestate.Restored, err error) {
-	if len(c.parentIDs) == 0 || f.Log == nil {
+	if len(c.Parents) == 0 || f.Log == nil {
 		return nil, nil
 	}
-	inversion, err := overridestate.InversionOf(f.Log, of.App, of.Helm, c.parentIDs[0], c.id)
+	inversion, err := overridestate.InversionOf(f.Log, of.App, of.Helm, c.Parents[0], c.ID)
 	if err != nil {
-		return nil, fmt.Errorf("commit %.10s cannot be compared: %w; take it back with git revert %.10[1]s", c.id, err)
+		return nil, fmt.Errorf("commit %.10s cannot be compared: %w; take it back with git revert %.10[1]s", c.ID, err)
 	}
 	for _, key := range inversion.Keys() {
 		restored, err := inversion.Of(ctx, key)
 		if err != nil {
 			name := h.masker.PathText(key)
 			return nil, finding.Errorf("cannot take back what commit %.10s did to %s: %w; change it with %s",
-				c.id, name, err, finding.Command("kubectl apl edit", of.App.String(), "--path", name))
+				c.ID, name, err, finding.Command("kubectl apl edit", of.App.String(), "--path", name))
 		}
 		all = append(all, restored)
 	}

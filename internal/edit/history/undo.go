@@ -27,7 +27,7 @@ func (h *History) undo(n *node, entry *Entry, changes []change, dir string) (com
 	revert := finding.Git(dir, "revert")
 	flags, note, overwrites := h.undoFlags(changes)
 	// Suggest no push if the user should check the result first, or if the commit itself is not pushed.
-	staysLocal := overwrites || h.unpushed(n.id)
+	staysLocal := overwrites || h.unpushed(n.ID)
 	isOnlyValues := entry.Chart == nil && (entry.Event == "" || entry.Event == Removed || entry.Event == Returned)
 	switch {
 	case entry.Cause == Unknown:
@@ -46,9 +46,9 @@ func (h *History) undo(n *node, entry *Entry, changes []change, dir string) (com
 		// apl-controller would make a reverted commit again. An earlier edit of the settings is only a possible cause.
 		return "", "change the platform's settings back, in the console"
 	case n.mainline > 0: // The commit is a merge.
-		return revert.With("-m", strconv.Itoa(n.mainline), fmt.Sprintf("%.10s", n.id)), "This reverts the whole merge."
+		return revert.With("-m", strconv.Itoa(n.mainline), fmt.Sprintf("%.10s", n.ID)), "This reverts the whole merge."
 	}
-	return revert.With(fmt.Sprintf("%.10s", n.id)), "This reverts the whole commit."
+	return revert.With(fmt.Sprintf("%.10s", n.ID)), "This reverts the whole commit."
 }
 
 // undoFlags returns the flags of a values command that undoes the given changes. Each flag starts with a space. The flags

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -11,9 +12,9 @@ import (
 
 // noteVersion keeps the platform's version, and the commit that has set it. A merge takes that commit from its parent.
 func (p *player) noteVersion(ctx context.Context, n *node) {
-	i := slices.IndexFunc(n.files, func(f fileChange) bool { return f.path == layout.SettingsFile })
+	i := slices.IndexFunc(n.Files, func(f gitlog.ChangedFile) bool { return f.Path == layout.SettingsFile })
 	if i >= 0 {
-		settings := p.readSettings(ctx, n.files[i].after)
+		settings := p.readSettings(ctx, n.Files[i].After)
 		if settings == nil { // The commit that repairs the file does not set the version.
 			return
 		}
@@ -35,7 +36,7 @@ func (p *player) noteVersion(ctx context.Context, n *node) {
 // upgradeCause returns the commit that has set the version to which a node takes the app's chart, or nil.
 func (n *node) upgradeCause() *node {
 	cause := n.state.versionSetBy
-	if !n.changesRevision() || cause == nil || cause.isCut {
+	if !n.changesRevision() || cause == nil || cause.IsCut {
 		return nil
 	}
 	if !argocd.SameRevision(n.state.chart.TargetRevision, n.state.version) {

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
@@ -35,35 +36,35 @@ type version struct {
 
 // load parses the app's files for the oldest of some commits, which are sorted newest first. It returns the versions by
 // file, and the number of commits that they cover.
-func (p *player) load(ctx context.Context, commits []*node) (versions map[fileChange]*version, covered int, err error) {
+func (p *player) load(ctx context.Context, commits []*node) (versions map[gitlog.ChangedFile]*version, covered int, err error) {
 	var group concurrent.Group
 	group.SetLimit(runtime.GOMAXPROCS(0))
 	defer group.Wait() //nolint:errcheck // A version holds its own error.
-	versions = map[fileChange]*version{}
+	versions = map[gitlog.ChangedFile]*version{}
 	for size := 0; size < batchSize && covered < len(commits); covered++ {
-		for _, file := range commits[len(commits)-1-covered].files {
-			if file.after == "" || versions[file] != nil || !slices.Contains(p.appFiles, file.path) {
+		for _, file := range commits[len(commits)-1-covered].Files {
+			if file.After == "" || versions[file] != nil || !slices.Contains(p.appFiles, file.Path) {
 				continue
 			}
 			v := &version{}
 			versions[file] = v
-			if !file.isRegular {
-				v.err = fmt.Errorf("%s is a symbolic link, which is not followed", file.path)
+			if !file.IsRegular {
+				v.err = fmt.Errorf("%s is a symbolic link, which is not followed", file.Path)
 				continue
 			}
-			text, err := p.blobs.Read(ctx, file.after, maxFile)
+			text, err := p.blobs.Read(ctx, file.After, maxFile)
 			switch {
 			case ctx.Err() != nil:
 				return nil, 0, ctx.Err()
 			case errors.Is(err, gitcmd.ErrTooLarge):
-				v.err = fmt.Errorf("%s is larger than %d MiB", file.path, maxFile>>20)
+				v.err = fmt.Errorf("%s is larger than %d MiB", file.Path, maxFile>>20)
 				continue
 			case err != nil:
-				return nil, 0, fmt.Errorf("read an earlier %s: %w; use a clone that was made without --filter", file.path, err)
+				return nil, 0, fmt.Errorf("read an earlier %s: %w; use a clone that was made without --filter", file.Path, err)
 			}
 			size += len(text)
 			group.Go(func() error {
-				*v = p.parse(file.path, text)
+				*v = p.parse(file.Path, text)
 				return nil
 			})
 		}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
@@ -65,7 +65,7 @@ func (a *allApps) at(ctx context.Context, commit string) (*preview.Apps, error) 
 
 // changedBy returns the apps whose objects a commit changes. It leaves out an assumed app that does not render, unless there is no
 // other app, since that is often an example.
-func (a *allApps) changedBy(ctx context.Context, step history.Step) ([]transition, error) {
+func (a *allApps) changedBy(ctx context.Context, step gitlog.Commit) ([]transition, error) {
 	touched, err := a.touchedBy(ctx, step)
 	if err != nil {
 		return nil, err
@@ -82,23 +82,23 @@ func (a *allApps) changedBy(ctx context.Context, step history.Step) ([]transitio
 }
 
 // firstChange returns the first of some commits that changes an app, with the changed apps. It returns no apps if there is none.
-func (a *allApps) firstChange(ctx context.Context, steps []history.Step) (history.Step, []transition, error) {
+func (a *allApps) firstChange(ctx context.Context, steps []gitlog.Commit) (gitlog.Commit, []transition, error) {
 	for _, step := range steps {
 		changed, err := a.changedBy(ctx, step)
 		if err != nil || len(changed) > 0 {
 			return step, changed, err
 		}
 	}
-	return history.Step{}, nil, nil
+	return gitlog.Commit{}, nil, nil
 }
 
 // touchedBy returns the apps whose inputs differ between a commit and its parent, sorted by name.
-func (a *allApps) touchedBy(ctx context.Context, step history.Step) (touched []transition, _ error) {
+func (a *allApps) touchedBy(ctx context.Context, step gitlog.Commit) (touched []transition, _ error) {
 	later, err := a.at(ctx, step.ID)
 	if err != nil {
 		return nil, err
 	}
-	earlier, err := a.at(ctx, step.Parent)
+	earlier, err := a.at(ctx, step.Parent())
 	if err != nil {
 		return nil, err
 	}
@@ -112,16 +112,16 @@ func (a *allApps) touchedBy(ctx context.Context, step history.Step) (touched []t
 		t := transition{step: step, later: a.versionOf(app, step.ID)}
 		before, exists := unpaired[app.Name()]
 		if !exists && earlier != nil {
-			before, exists = app.In(ctx, earlier, step.Parent)
+			before, exists = app.In(ctx, earlier, step.Parent())
 		}
 		if exists && !isShadow(before) {
 			delete(unpaired, before.Name())
-			t.earlier = a.versionOf(before, step.Parent).reusing(t.later)
+			t.earlier = a.versionOf(before, step.Parent()).reusing(t.later)
 		}
 		touched = append(touched, t)
 	}
 	for _, app := range unpaired {
-		before := a.versionOf(app, step.Parent)
+		before := a.versionOf(app, step.Parent())
 		touched = append(touched, transition{step: step, earlier: before, later: &version{app: before.app, commit: step.ID, pair: before.pair}})
 	}
 	slices.SortStableFunc(touched, func(a, b transition) int { return strings.Compare(a.name(), b.name()) })

@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appdiff"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
@@ -95,7 +96,7 @@ func (t transition) effect(ctx context.Context, s secrets) Effect {
 	return effect
 }
 
-func describeCommit(step history.Step, detector *secret.Detector, s secrets) history.Commit {
+func describeCommit(step gitlog.Commit, detector *secret.Detector, s secrets) history.Commit {
 	subject, _, _ := strings.Cut(step.Message, "\n")
 	commit := history.Commit{ID: step.ID, Author: step.Author, Date: step.Date, Arrived: step.Arrived, Subject: s.hideInSentence(subject), Cause: history.Edit}
 	if move.HasSecret(detector, commit.Subject) {

@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
@@ -31,9 +31,9 @@ type History struct {
 	Path    string  `json:"path,omitempty"`
 	Entries []Entry `json:"entries"`
 	// More is true if the limit has kept older commits from being looked at.
-	More      bool               `json:"more,omitempty"`
-	Behind    *history.Behind    `json:"behind,omitempty"`
-	Preceding *history.Preceding `json:"preceding,omitempty"`
+	More      bool              `json:"more,omitempty"`
+	Behind    *gitlog.Behind    `json:"behind,omitempty"`
+	Preceding *gitlog.Preceding `json:"preceding,omitempty"`
 	// Undo takes back the first entry. UndoNote says what else that does, or why there is no such command. The caller sets both
 	// from Last.
 	Undo     finding.Advice `json:"undo,omitempty"`
@@ -53,7 +53,7 @@ type Request struct {
 	Path string
 	// Apps holds the apps of the work tree.
 	Apps     *preview.Apps
-	Clone    *history.Repo
+	Clone    *gitlog.Repo
 	Detector *secret.Detector
 	Warn     func(format string, args ...any)
 }

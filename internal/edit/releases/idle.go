@@ -8,7 +8,7 @@ import (
 
 	"github.com/aymanbagabas/go-udiff"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 )
@@ -55,10 +55,10 @@ func (w *walker) countIdle(ctx context.Context) (int, error) {
 func (w *walker) areIdle(ctx context.Context, count int) (bool, error) {
 	oldest := w.queue[count-1]
 	isOfOwner := func(paths []string) bool {
-		return slices.ContainsFunc(w.queue[:count], func(step history.Step) bool { return touches(step, paths) })
+		return slices.ContainsFunc(w.queue[:count], func(step gitlog.Commit) bool { return touches(step, paths) })
 	}
-	earlier, err := w.later.at(ctx, oldest.Parent, isOfOwner)
-	w.tried[oldest.Parent] = earlier
+	earlier, err := w.later.at(ctx, oldest.Parent(), isOfOwner)
+	w.tried[oldest.Parent()] = earlier
 	return transition{earlier: earlier, later: w.later}.hasSameInputs(ctx), err
 }
 
@@ -70,7 +70,7 @@ func (w *walker) lengthOfRun(ctx context.Context) (int, error) {
 	newer := changedLines{}
 	for length := range maxBatch {
 		hasNext, err := w.has(ctx, length)
-		if !hasNext || w.queue[length].Parent == "" || touches(w.queue[length], own) {
+		if !hasNext || w.queue[length].Parent() == "" || touches(w.queue[length], own) {
 			return length, err
 		}
 		if inApplication == nil {
@@ -93,7 +93,7 @@ type hunk struct {
 }
 
 // hunksOf returns what a commit does to its files. It reports false if one cannot be read, or is added or removed as a whole.
-func hunksOf(ctx context.Context, blobs *gitcmd.Blobs, step history.Step) (hunks []hunk, areKnown bool) {
+func hunksOf(ctx context.Context, blobs *gitcmd.Blobs, step gitlog.Commit) (hunks []hunk, areKnown bool) {
 	areKnown = true
 	for _, file := range step.Files {
 		if file.Before == "" || file.After == "" {

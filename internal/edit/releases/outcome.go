@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
@@ -145,7 +145,7 @@ func (u *Undo) versionsAt(ctx context.Context, commit string) (versions []*versi
 }
 
 // at returns the app in a commit that follows the transition.
-func (t transition) at(ctx context.Context, clone *history.Repo, commit string) (*version, error) {
+func (t transition) at(ctx context.Context, clone *gitlog.Repo, commit string) (*version, error) {
 	changed, err := clone.ChangedPaths(ctx, t.step.ID, commit)
 	if err != nil {
 		return nil, err

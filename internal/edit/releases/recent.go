@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -18,9 +19,9 @@ type Recent struct {
 	Kind       string        `json:"kind"`
 	Entries    []RecentEntry `json:"entries"`
 	// More is true if the limit has kept older commits from being looked at.
-	More      bool               `json:"more,omitempty"`
-	Behind    *history.Behind    `json:"behind,omitempty"`
-	Preceding *history.Preceding `json:"preceding,omitempty"`
+	More      bool              `json:"more,omitempty"`
+	Behind    *gitlog.Behind    `json:"behind,omitempty"`
+	Preceding *gitlog.Preceding `json:"preceding,omitempty"`
 	// Undo and UndoNote are as in History. The caller sets them if the first entry removes an app.
 	Undo     finding.Advice `json:"undo,omitempty"`
 	UndoNote string         `json:"undoNote,omitempty"`
@@ -49,7 +50,7 @@ type RecentRequest struct {
 }
 
 // NewRecent returns a list without commits.
-func NewRecent(ctx context.Context, clone *history.Repo) *Recent {
+func NewRecent(ctx context.Context, clone *gitlog.Repo) *Recent {
 	return &Recent{APIVersion: finding.APIVersion, Kind: "RepoHistory", Entries: []RecentEntry{}, Behind: clone.Behind(ctx)}
 }
 
@@ -87,7 +88,7 @@ func (r *Recent) Read(ctx context.Context, request RecentRequest, found func(*Re
 }
 
 // NotePreceding keeps the newer one of Preceding and another commit, which can be nil.
-func (r *Recent) NotePreceding(other *history.Preceding) {
+func (r *Recent) NotePreceding(other *gitlog.Preceding) {
 	if r.Preceding == nil || (other != nil && other.Arrived.After(r.Preceding.Arrived)) {
 		r.Preceding = other
 	}
@@ -108,7 +109,7 @@ func describeAll(ctx context.Context, request RecentRequest, changed []transitio
 }
 
 // Join adds the commits of the platform's own apps to those of the add-ons, and keeps the newest up to a limit.
-func (r *Recent) Join(ctx context.Context, clone *history.Repo, ofPlatform []history.RecentEntry, limit int) {
+func (r *Recent) Join(ctx context.Context, clone *gitlog.Repo, ofPlatform []history.RecentEntry, limit int) {
 	ofAddOns := r.Entries
 	r.Entries = []RecentEntry{}
 	for _, entry := range ofPlatform {
@@ -129,7 +130,7 @@ func (r *Recent) Join(ctx context.Context, clone *history.Repo, ofPlatform []his
 }
 
 // isAfter reports whether the commit has arrived after another. Of two in the same second, the descendant is the later one.
-func (e RecentEntry) isAfter(ctx context.Context, clone *history.Repo, other history.RecentEntry) bool {
+func (e RecentEntry) isAfter(ctx context.Context, clone *gitlog.Repo, other history.RecentEntry) bool {
 	if !e.Arrived.Equal(other.Arrived) {
 		return e.Arrived.After(other.Arrived)
 	}

@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"context"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 )
 
 // transition is one app before and after a commit. Either version can lack the app, and the earlier one can be nil.
 type transition struct {
-	step           history.Step
+	step           gitlog.Commit
 	earlier, later *version
 }
 

@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -27,7 +28,7 @@ type Undo struct {
 	// its ID, and Step and Apps are those of DoneBy.
 	DoneBy string
 	// Step is the commit with its secrets. It can lack the files that no selected app reads.
-	Step history.Step
+	Step gitlog.Commit
 
 	request Request
 	// today caches the result of versionsToday.
@@ -53,7 +54,7 @@ type Selection struct {
 	Commit string
 	// After is a commit that the last change has to follow, or "".
 	After string
-	// HasFailed reports whether the last edit in this clone was the undo that has a mark of history.UndoMark, and has failed.
+	// HasFailed reports whether the last edit in this clone was the undo that has a mark of gitlog.UndoMark, and has failed.
 	// If it is nil, no undo counts as unfinished.
 	HasFailed func(mark string) bool
 }
@@ -95,11 +96,11 @@ func (s Selection) find(ctx context.Context, request Request) (*Undo, error) {
 	return undo, undo.checkIsLast(ctx)
 }
 
-func errShallow(oldest history.Step) error {
+func errShallow(oldest gitlog.Commit) error {
 	return finding.Errorf("this shallow clone starts at commit %.10s; run %s", oldest.ID, finding.Command("git fetch --unshallow"))
 }
 
-func newUndo(ctx context.Context, request Request, step history.Step, changed []transition) *Undo {
+func newUndo(ctx context.Context, request Request, step gitlog.Commit, changed []transition) *Undo {
 	commit := describeCommit(step, request.Detector, secretsOfAll(ctx, request.Detector, changed))
 	undo := &Undo{Commit: commit, BringsBack: step.Undone(), request: request, Step: step}
 	for _, t := range changed {
@@ -120,7 +121,7 @@ func (u *Undo) Names() (names []string) {
 // Merges reports whether the commit has merged another one, which can be "".
 func (u *Undo) Merges(ctx context.Context, commit string) bool {
 	clone := u.request.Clone
-	return commit != "" && u.Step.IsMerge && clone.Contains(ctx, u.Step.ID, commit) && !clone.Contains(ctx, u.Step.Parent, commit)
+	return commit != "" && u.Step.IsMerge() && clone.Contains(ctx, u.Step.ID, commit) && !clone.Contains(ctx, u.Step.Parent(), commit)
 }
 
 // changeOfSource says how the later version differs from the earlier one in what no key sets, or returns "".
@@ -178,15 +179,15 @@ func (s Selection) named(ctx context.Context, request Request, start string) (*U
 }
 
 // isUnfinished reports whether a commit is an undo that is not pushed, or whose command has failed.
-func (s Selection) isUnfinished(ctx context.Context, request Request, step history.Step) bool {
+func (s Selection) isUnfinished(ctx context.Context, request Request, step gitlog.Commit) bool {
 	if step.Undone() == "" || s.HasFailed == nil {
 		return false
 	}
-	return request.Clone.IsUnpushed(ctx, step.ID) || s.HasFailed(history.UndoMark(step.Undone()))
+	return request.Clone.IsUnpushed(ctx, step.ID) || s.HasFailed(gitlog.UndoMark(step.Undone()))
 }
 
 // changedBy returns those of the selected apps that a commit changes.
-func (s Selection) changedBy(ctx context.Context, request Request, step history.Step) (changed []transition, _ error) {
+func (s Selection) changedBy(ctx context.Context, request Request, step gitlog.Commit) (changed []transition, _ error) {
 	if len(s.Apps) == 0 {
 		all := newAllApps(request, s.OnlyAddOns)
 		if paths := all.paths(); paths != nil && !touches(step, paths) {
@@ -207,7 +208,7 @@ func (s Selection) changedBy(ctx context.Context, request Request, step history.
 }
 
 // transitionOf returns an app of the work tree before and after a commit.
-func transitionOf(ctx context.Context, request Request, app preview.NamedApp, step history.Step) (t transition, err error) {
+func transitionOf(ctx context.Context, request Request, app preview.NamedApp, step gitlog.Commit) (t transition, err error) {
 	head, err := atHead(ctx, app, request)
 	if err != nil {
 		return t, err
@@ -225,7 +226,7 @@ func transitionOf(ctx context.Context, request Request, app preview.NamedApp, st
 	}
 	w := newWalker(request.Clone, head) // An assumed app can have moved in steps that only a walk follows.
 	defer w.close()
-	walked, isFound, err := w.find(ctx, step.Parent, func(other transition) bool { return other.step.ID == step.ID })
+	walked, isFound, err := w.find(ctx, step.Parent(), func(other transition) bool { return other.step.ID == step.ID })
 	if isFound {
 		return walked, nil
 	}
@@ -240,7 +241,7 @@ func (s Selection) LastIn(ctx context.Context, request Request, commit string) (
 
 // last returns the newest commit that changes one of the selected apps, with those that it changes. It starts at a commit, or at HEAD
 // if that is "".
-func (s Selection) last(ctx context.Context, request Request, from string) (last history.Step, changed []transition, _ error) {
+func (s Selection) last(ctx context.Context, request Request, from string) (last gitlog.Commit, changed []transition, _ error) {
 	if len(s.Apps) == 0 {
 		return s.lastOfAll(ctx, request, cmp.Or(from, "HEAD"))
 	}
@@ -274,11 +275,11 @@ func lastChangeOf(ctx context.Context, request Request, app preview.NamedApp, fr
 	return w.nextChange(ctx)
 }
 
-func (s Selection) lastOfAll(ctx context.Context, request Request, from string) (history.Step, []transition, error) {
+func (s Selection) lastOfAll(ctx context.Context, request Request, from string) (gitlog.Commit, []transition, error) {
 	all := newAllApps(request, s.OnlyAddOns)
 	steps, err := request.Clone.Steps(ctx, phrase.Join("..", s.After, from), all.paths(), lookedAtPerEntry)
 	if err != nil {
-		return history.Step{}, nil, err
+		return gitlog.Commit{}, nil, err
 	}
 	return all.firstChange(ctx, steps)
 }

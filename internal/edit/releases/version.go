@@ -7,7 +7,7 @@ import (
 	"path"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
@@ -52,17 +52,17 @@ func outermost(paths []string) []string {
 }
 
 // before returns the version before a commit that has made this one, or nil if the history ends there.
-func (v *version) before(ctx context.Context, step history.Step) (*version, error) {
-	if step.Parent == "" {
+func (v *version) before(ctx context.Context, step gitlog.Commit) (*version, error) {
+	if step.Parent() == "" {
 		return nil, nil
 	}
-	return v.at(ctx, step.Parent, func(paths []string) bool { return touches(step, paths) })
+	return v.at(ctx, step.Parent(), func(paths []string) bool { return touches(step, paths) })
 }
 
 // touches reports whether a commit changes a file at or below one of some paths.
-func touches(step history.Step, paths []string) bool {
+func touches(step gitlog.Commit, paths []string) bool {
 	covered := coverOf(paths)
-	return slices.ContainsFunc(step.Files, func(file history.ChangedFile) bool { return covered.Covers(file.Path) })
+	return slices.ContainsFunc(step.Files, func(file gitlog.ChangedFile) bool { return covered.Covers(file.Path) })
 }
 
 func coverOf(paths []string) changeset.Paths {

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 )
 
@@ -15,12 +15,12 @@ const maxBatch = 1024
 // walker goes back from a version of an app along first parents, so a merged branch is one commit, as it is to Argo CD. It looks
 // only at the commits that touch what the app reads.
 type walker struct {
-	clone *history.Repo
+	clone *gitlog.Repo
 	blobs *gitcmd.Blobs
 	// later is the version that the walk has reached, or nil at the end.
 	later *version
 	// queue holds the next commits that touch paths. isComplete is true if there are no older ones.
-	queue      []history.Step
+	queue      []gitlog.Commit
 	paths      []string
 	isComplete bool
 	// tried holds the versions that a search of the queue has loaded, by their commits.
@@ -30,16 +30,16 @@ type walker struct {
 }
 
 // newWalker returns a walker that the caller must close.
-func newWalker(clone *history.Repo, head *version) *walker {
+func newWalker(clone *gitlog.Repo, head *version) *walker {
 	return &walker{clone: clone, blobs: clone.Blobs(), later: head, tried: map[string]*version{}}
 }
 
 func (w *walker) close() { w.blobs.Close() }
 
 // peek returns the next commit that can change the app, and reports whether there is one.
-func (w *walker) peek(ctx context.Context) (history.Step, bool, error) {
+func (w *walker) peek(ctx context.Context) (gitlog.Commit, bool, error) {
 	if w.later == nil {
-		return history.Step{}, false, nil
+		return gitlog.Commit{}, false, nil
 	}
 	if paths := w.later.paths(); !slices.Equal(paths, w.paths) {
 		w.paths = paths
@@ -49,7 +49,7 @@ func (w *walker) peek(ctx context.Context) (history.Step, bool, error) {
 	}
 	hasNext, err := w.has(ctx, 0)
 	if !hasNext {
-		return history.Step{}, false, err
+		return gitlog.Commit{}, false, err
 	}
 	return w.queue[0], true, nil
 }
@@ -62,7 +62,7 @@ func (w *walker) has(ctx context.Context, index int) (bool, error) {
 	}
 	from := w.later.commit
 	if len(w.queue) > 0 {
-		from = w.queue[len(w.queue)-1].Parent
+		from = w.queue[len(w.queue)-1].Parent()
 	}
 	count := max(len(w.queue), 1)
 	steps, err := w.clone.Steps(ctx, from, w.paths, count)
@@ -70,7 +70,7 @@ func (w *walker) has(ctx context.Context, index int) (bool, error) {
 		return false, fmt.Errorf("read the commits of %s: %w", w.later.app.Name(), err)
 	}
 	w.queue = append(w.queue, steps...)
-	w.isComplete = len(steps) < count || steps[count-1].Parent == ""
+	w.isComplete = len(steps) < count || steps[count-1].Parent() == ""
 	return index < len(w.queue), nil
 }
 
@@ -82,7 +82,7 @@ func (w *walker) advance(ctx context.Context) (transition, error) {
 	}
 	passed := max(idle, 1)
 	t := transition{step: w.queue[passed-1], later: w.later}
-	t.earlier = w.tried[t.step.Parent]
+	t.earlier = w.tried[t.step.Parent()]
 	if t.earlier == nil {
 		t.earlier, err = w.later.before(ctx, t.step)
 	}

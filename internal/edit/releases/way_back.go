@@ -126,7 +126,7 @@ func (t transition) imagesBefore(ctx context.Context, h *History) finding.Advice
 	if len(differing) != len(fieldsOf(change)) || len(differing) == 0 || slices.ContainsFunc(differing, isRefused) {
 		return ""
 	}
-	commit := t.step.Parent
+	commit := t.step.Parent()
 	if len(h.Entries) > 1 {
 		commit = h.Entries[1].ID
 	}

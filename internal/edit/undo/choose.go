@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
@@ -21,7 +22,7 @@ import (
 type change struct {
 	objects   *releases.Undo
 	overrides *history.Undo
-	clone     *history.Repo
+	clone     *gitlog.Repo
 	// whyNotMeant is that of appedit.EditRequest. It is nil if the user has named the commit.
 	whyNotMeant func(ctx context.Context, parent string) (string, error)
 }
@@ -89,7 +90,7 @@ func (r Request) choose(ctx context.Context) (change, error) {
 		request.Commit = objects.Commit.ID
 		request.Of = nil
 	}
-	overrides, err := r.Clone.Undo(ctx, request)
+	overrides, err := r.valuesRepo().Undo(ctx, request)
 	switch {
 	case errors.Is(err, history.ErrNoChange) && objects != nil:
 		return change{objects: objects}, nil
@@ -112,6 +113,8 @@ func (r Request) selectsOverrides() bool {
 func (r Request) selectsObjects() bool {
 	return r.Past != nil && (!r.selectsOverrides() || len(r.Overrides.Of) == 0)
 }
+
+func (r Request) valuesRepo() *history.Repo { return &history.Repo{Repo: r.Clone} }
 
 func (r Request) ofOverrides() history.UndoRequest {
 	request := *r.Overrides
@@ -150,7 +153,7 @@ func (r Request) chooseInObjects(ctx context.Context) (*releases.Undo, error) {
 
 // chooseInAddOns is chooseInObjects for a request that can also select a change of overrides.
 func (r Request) chooseInAddOns(ctx context.Context) (*releases.Undo, error) {
-	edit, undone, err := r.Clone.EditOf(ctx, r.ofOverrides(), "HEAD")
+	edit, undone, err := r.valuesRepo().EditOf(ctx, r.ofOverrides(), "HEAD")
 	if err != nil {
 		return nil, err
 	}
@@ -167,7 +170,7 @@ func (r Request) chooseInAddOns(ctx context.Context) (*releases.Undo, error) {
 	if edit == "" {
 		return nil, nil
 	}
-	isUnfinished := undone != "" && (r.Clone.IsUnpushed(ctx, edit) || r.HasFailed(history.UndoMark(undone)))
+	isUnfinished := undone != "" && (r.Clone.IsUnpushed(ctx, edit) || r.HasFailed(gitlog.UndoMark(undone)))
 	if isUnfinished && r.Commit == "" {
 		return nil, nil
 	}
@@ -209,6 +212,6 @@ func (r Request) changeAfter(ctx context.Context, earlier, later string) (string
 	if !r.selectsOverrides() {
 		return "", nil
 	}
-	newer, _, err := r.Clone.EditOf(ctx, r.ofOverrides(), earlier+".."+later)
+	newer, _, err := r.valuesRepo().EditOf(ctx, r.ofOverrides(), earlier+".."+later)
 	return newer, err
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
@@ -22,19 +23,19 @@ import (
 
 // files holds the files of a revert.
 type files struct {
-	reverted []history.RevertedFile
+	reverted []gitlog.RevertedFile
 	// shared holds the paths that stay as they are, although a named app may read them.
 	shared []string
 }
 
 // keep returns the files with those that a function accepts among the shared ones.
-func (f files) keep(isShared func(history.RevertedFile) bool) files {
+func (f files) keep(isShared func(gitlog.RevertedFile) bool) files {
 	kept := files{shared: slices.Concat(f.shared, pathsOf(group.Where(f.reverted, isShared)))}
 	kept.reverted = slices.DeleteFunc(slices.Clone(f.reverted), isShared)
 	return kept
 }
 
-func pathsOf(reverted []history.RevertedFile) (paths []string) {
+func pathsOf(reverted []gitlog.RevertedFile) (paths []string) {
 	for _, f := range reverted {
 		paths = append(paths, f.Path)
 	}
@@ -43,7 +44,7 @@ func pathsOf(reverted []history.RevertedFile) (paths []string) {
 
 func (e editor) editObjects(ctx context.Context) error {
 	undo := e.change.objects
-	if undo.Step.Parent == "" {
+	if undo.Step.Parent() == "" {
 		return e.refuse(ctx, appedit.MissedField{App: undo.Apps[0].App, Reason: "the clone has no commit before it"})
 	}
 	chosen, err := e.chooseFiles(ctx)
@@ -84,11 +85,11 @@ func (e editor) chooseFiles(ctx context.Context) (files, error) {
 	if isValuesRepo {
 		ofPlatform.Add(layout.ValuesDir, layout.ApplicationsDir, layout.AppsDir, path.Dir(layout.SettingsFile))
 	}
-	chosen := files{reverted: group.Where(all, func(f history.RevertedFile) bool { return read.Covers(f.Path) && !ofPlatform.Covers(f.Path) })}
+	chosen := files{reverted: group.Where(all, func(f gitlog.RevertedFile) bool { return read.Covers(f.Path) && !ofPlatform.Covers(f.Path) })}
 	if !undo.IsOfNamedApps {
 		return chosen, nil
 	}
-	return chosen.keep(func(f history.RevertedFile) bool {
+	return chosen.keep(func(f gitlog.RevertedFile) bool {
 		readers := e.repo.ReadersAmong(f.Path, undo.Names())
 		mayConcernOthers := f.HasConflict && readers == appedit.ReadByUnknownApps // The conflict can be in the lines of another app.
 		return f.Path != e.repo.File && (readers == appedit.ReadByOtherApps || mayConcernOthers)
@@ -98,7 +99,7 @@ func (e editor) chooseFiles(ctx context.Context) (files, error) {
 // revertFiles checks the revert of some files, and searches for the keys of what those do not take back in a named app.
 func (e editor) revertFiles(ctx context.Context, f files) error {
 	undo := e.change.objects
-	if i := slices.IndexFunc(f.reverted, func(file history.RevertedFile) bool { return file.HasConflict }); i >= 0 {
+	if i := slices.IndexFunc(f.reverted, func(file gitlog.RevertedFile) bool { return file.HasConflict }); i >= 0 {
 		return e.stopAtConflict(ctx, f.reverted[i].Path)
 	}
 	if i := slices.IndexFunc(f.reverted, needsGit); i >= 0 {
@@ -135,7 +136,7 @@ func (e editor) revertFiles(ctx context.Context, f files) error {
 		}
 		if shared := e.SharedFiles; len(shared) > 0 {
 			e.repo.Deps.Warn = func(string, ...any) {} // The first check has printed the warnings.
-			return e.revertFiles(ctx, f.keep(func(file history.RevertedFile) bool { return slices.Contains(shared, file.Path) }))
+			return e.revertFiles(ctx, f.keep(func(file gitlog.RevertedFile) bool { return slices.Contains(shared, file.Path) }))
 		}
 	}
 	if next == stepSearch {
@@ -287,7 +288,7 @@ func (e editor) stopAtField(ctx context.Context, o releases.Outcome) error {
 }
 
 // needsGit reports whether no edit writes a file of a revert, as with a symbolic link or a file that configures git.
-func needsGit(f history.RevertedFile) bool {
+func needsGit(f gitlog.RevertedFile) bool {
 	return !f.IsPlain() || slices.Contains([]string{".gitattributes", ".gitignore", ".gitmodules"}, path.Base(f.Path))
 }
 
@@ -295,7 +296,7 @@ func needsGit(f history.RevertedFile) bool {
 func (e editor) leaveToGit(ctx context.Context, file string) error {
 	undo := e.change.objects
 	revert := finding.Git(e.dir, "revert", "--no-edit")
-	if undo.Step.IsMerge {
+	if undo.Step.IsMerge() {
 		revert = revert.With("-m", "1")
 	}
 	missed := appedit.MissedField{App: undo.Apps[0].App, Field: file, Reason: "only git restores a link, a submodule, a file's mode or its own settings"}

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/rules"
@@ -20,7 +21,7 @@ type WayBack struct {
 }
 
 // Try checks the undo of a change that a history has found, and returns the command to offer.
-func Try(ctx context.Context, clone *history.Repo, last *releases.Undo, options Options) WayBack {
+func Try(ctx context.Context, clone *gitlog.Repo, last *releases.Undo, options Options) WayBack {
 	c := change{clone: clone, objects: last}
 	result, err := c.prepare(ctx, options)
 	if err != nil {

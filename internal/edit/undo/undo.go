@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -24,12 +25,12 @@ type Request struct {
 	Commit string
 	// Apps holds the names and patterns of the named apps that App Platform does not compute.
 	Apps  []string
-	Clone *history.Repo
+	Clone *gitlog.Repo
 	// Past reads the earlier objects of such apps. It is nil in a values repo without add-ons.
 	Past *releases.Request
 	// Overrides has the platform's own apps, and the named ones among them. It is nil outside a values repo.
 	Overrides *history.UndoRequest
-	// HasFailed reports whether the last edit in this clone was the undo that has a mark of history.UndoMark, and has failed.
+	// HasFailed reports whether the last edit in this clone was the undo that has a mark of gitlog.UndoMark, and has failed.
 	HasFailed func(mark string) bool
 	// Confirm asks the user a question before an undo is taken back that the user has not named. It can be nil.
 	Confirm func(ctx context.Context, question string) error
@@ -118,7 +119,7 @@ func (c change) prepare(ctx context.Context, options Options) (*Result, error) {
 func (c change) describe(request appedit.EditRequest) *Result {
 	commit := c.commit()
 	r := &Result{Commit: commit.ID, DoneBy: c.doneBy(), Retry: c.command(commit.ID), Request: request}
-	mark := history.UndoMark(commit.ID)
+	mark := gitlog.UndoMark(commit.ID)
 	r.Request.Command = mark
 	r.Request.IsUndo = true
 	r.Request.WhyNotMeant = c.whyNotMeant

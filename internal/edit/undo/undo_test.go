@@ -3,7 +3,7 @@ package undo
 import (
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 )
@@ -18,7 +18,7 @@ func TestNextStep(t *testing.T) {
 		newValue = releases.Outcome{HasNewValue: true}
 		broken   = releases.Outcome{AppChange: releases.AppChange{Obstacle: "it does not render"}}
 
-		own        = files{reverted: make([]history.RevertedFile, 1)}
+		own        = files{reverted: make([]gitlog.RevertedFile, 1)}
 		onlyShared = files{shared: []string{"common.yaml"}}
 		both       = files{reverted: own.reverted, shared: onlyShared.shared}
 	)

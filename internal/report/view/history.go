@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -41,7 +42,7 @@ func (v View) History(h *history.Report, since string) *report.Report {
 }
 
 // precedingChange names the newest change before the period of --since. The group is empty for nil.
-func precedingChange(preceding *history.Preceding) (g report.Group) {
+func precedingChange(preceding *gitlog.Preceding) (g report.Group) {
 	if preceding == nil {
 		return g
 	}
@@ -51,14 +52,14 @@ func precedingChange(preceding *history.Preceding) (g report.Group) {
 }
 
 // behindUpstream returns the sentence for a clone that is behind its upstream branch, or "" for nil.
-func behindUpstream(behind *history.Behind) string {
+func behindUpstream(behind *gitlog.Behind) string {
 	if behind == nil {
 		return ""
 	}
 	return fmt.Sprintf("This clone is %s behind %s, whose changes are not listed.", finding.Count(behind.Commits, "commit"), behind.Upstream)
 }
 
-func stepToPull(behind *history.Behind) []finding.Advice {
+func stepToPull(behind *gitlog.Behind) []finding.Advice {
 	if behind == nil {
 		return nil
 	}

@@ -1,4 +1,4 @@
-package history
+package gitlog
 
 import (
 	"cmp"
@@ -14,6 +14,9 @@ import (
 )
 
 // This file reverts a commit without touching the work tree or the index. It leaves only unreferenced objects in the clone.
+
+// maxFile limits the files whose lines are merged, in bytes.
+const maxFile = 16 << 20
 
 // RevertedFile is a file that the revert of a commit changes. Before is its blob in HEAD, and After the blob that it gets.
 type RevertedFile struct {
@@ -37,12 +40,12 @@ func (f RevertedFile) IsPlain() bool {
 
 // Revert returns the files that git revert of a commit would change in HEAD, sorted by their paths. Unlike git, it also merges
 // changes of neighbouring lines.
-func (r *Repo) Revert(ctx context.Context, s Step) ([]RevertedFile, error) {
-	inverse, err := r.diff(ctx, s.ID, s.Parent)
+func (r *Repo) Revert(ctx context.Context, c Commit) ([]RevertedFile, error) {
+	inverse, err := r.diff(ctx, c.ID, c.Parent())
 	if err != nil {
 		return nil, err
 	}
-	later, err := r.diff(ctx, s.ID, "HEAD")
+	later, err := r.diff(ctx, c.ID, "HEAD")
 	if err != nil {
 		return nil, err
 	}
@@ -50,7 +53,7 @@ func (r *Repo) Revert(ctx context.Context, s Step) ([]RevertedFile, error) {
 	if !slices.ContainsFunc(inverse, isChangedLater) {
 		return inverse, nil
 	}
-	files, err := r.mergeInverse(ctx, s)
+	files, err := r.mergeInverse(ctx, c)
 	if gitcmd.ExitCode(err) > 1 { // Before version 2.38, git cannot merge without a work tree.
 		files, err = withoutMerge(inverse, later), nil
 	}
@@ -87,8 +90,8 @@ func (r *Repo) diff(ctx context.Context, from, to string) (files []RevertedFile,
 }
 
 // mergeInverse has git merge the inverse of a commit into HEAD, which also follows the files that later commits have renamed.
-func (r *Repo) mergeInverse(ctx context.Context, s Step) ([]RevertedFile, error) {
-	inverse, err := r.commitTree(ctx, s.Parent+"^{tree}", s.ID)
+func (r *Repo) mergeInverse(ctx context.Context, c Commit) ([]RevertedFile, error) {
+	inverse, err := r.commitTree(ctx, c.Parent()+"^{tree}", c.ID)
 	if err != nil {
 		return nil, err
 	}

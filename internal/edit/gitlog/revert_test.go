@@ -1,4 +1,4 @@
-package history_test
+package gitlog_test
 
 import (
 	"fmt"
@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 )
@@ -68,7 +68,7 @@ func hideMergeTree(t *testing.T) {
 
 // revertBeforeLast describes the revert of the parent of HEAD.
 func revertBeforeLast(t *testing.T, clone gittest.Repo) string {
-	repo := fixture.Must(history.Open(t.Context(), clone.Dir))
+	repo := fixture.Must(gitlog.Open(t.Context(), clone.Dir))
 	files := fixture.Must(repo.Revert(t.Context(), fixture.Must(repo.StepOf(t.Context(), "HEAD~"))))
 	for _, f := range files {
 		switch {

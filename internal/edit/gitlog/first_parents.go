@@ -1,4 +1,4 @@
-package history
+package gitlog
 
 import (
 	"cmp"
@@ -17,50 +17,25 @@ import (
 
 // This file reads a branch as Argo CD sees it: along first parents, where a merged branch is one commit.
 
-// Step is a commit with what it changes of its first parent. Its texts are not masked.
-type Step struct {
-	ID, Author, Message string
-	// Date is that of the author, and Arrived that of the committer.
-	Date, Arrived time.Time
-	// Parent is "" for the oldest commit of the clone. IsCut is true if the clone is shallow there.
-	Parent         string
-	IsMerge, IsCut bool
-	Files          []ChangedFile
-}
-
-// ChangedFile is a file of a Step. Before and After are the IDs of its blobs, or "" where it does not exist.
-type ChangedFile struct{ Path, Before, After string }
-
-// Steps returns at most count commits of some revisions that change one of the paths, newest first. The revisions are those of
-// git log, such as a commit or A..B. Each step lists only the files below those paths.
-func (r *Repo) Steps(ctx context.Context, revisions string, paths []string, count int) ([]Step, error) {
-	commits, err := r.logOf(ctx, revisions, paths, "--first-parent", "-m", "--max-count="+strconv.Itoa(count))
+// Steps is like Log, but follows first parents, and returns at most count commits. The files of a merge are those in which it
+// differs from its first parent.
+func (r *Repo) Steps(ctx context.Context, revisions string, paths []string, count int) ([]Commit, error) {
+	commits, err := r.Log(ctx, revisions, paths, "--first-parent", "-m", "--max-count="+strconv.Itoa(count))
 	if r.isPartial && (err != nil || r.lacksEarlierFiles(ctx, commits)) {
 		return nil, errors.New("this clone lacks earlier versions of its files, since it was cloned with --filter; use a clone without that flag")
 	}
 	if err != nil {
 		return nil, err
 	}
-	var steps []Step
-	for _, c := range commits {
-		step := Step{ID: c.id, Author: c.author, Message: c.message, Date: c.date, Arrived: c.arrived, IsMerge: len(c.parentIDs) > 1, IsCut: c.isCut}
-		if len(c.parentIDs) > 0 {
-			step.Parent = c.parentIDs[0]
-		}
-		for _, file := range c.files {
-			step.Files = append(step.Files, ChangedFile{Path: file.path, Before: file.before, After: file.after})
-		}
-		steps = append(steps, step)
-	}
-	return steps, nil
+	return commits, nil
 }
 
 // lacksEarlierFiles reports whether the clone lacks a version of a file that one of some commits has replaced.
-func (r *Repo) lacksEarlierFiles(ctx context.Context, commits []*commit) bool {
+func (r *Repo) lacksEarlierFiles(ctx context.Context, commits []Commit) bool {
 	var blobs strings.Builder
 	for _, c := range commits {
-		for _, file := range group.Where(c.files, func(file fileChange) bool { return file.before != "" && file.isRegular }) {
-			blobs.WriteString(file.before + "\n")
+		for _, file := range group.Where(c.Files, func(file ChangedFile) bool { return file.Before != "" && file.IsRegular }) {
+			blobs.WriteString(file.Before + "\n")
 		}
 	}
 	out, err := r.git.WithInput(blobs.String()).Output(ctx, "cat-file", "--batch-check")
@@ -77,14 +52,14 @@ func (r *Repo) Head(ctx context.Context) (string, error) {
 }
 
 // StepOf returns the commit whose ID starts with some digits. It returns an error unless HEAD contains that commit.
-func (r *Repo) StepOf(ctx context.Context, start string) (Step, error) {
+func (r *Repo) StepOf(ctx context.Context, start string) (Commit, error) {
 	id, err := r.git.Line(ctx, "rev-parse", "--verify", "--quiet", start+"^{commit}")
 	if err != nil || id == "" || !r.Contains(ctx, "HEAD", id) {
-		return Step{}, finding.Errorf("this branch has no commit %s; %s lists its commits", start, finding.Command("kubectl apl history"))
+		return Commit{}, finding.Errorf("this branch has no commit %s; %s lists its commits", start, finding.Command("kubectl apl history"))
 	}
 	steps, err := r.Steps(ctx, id, nil, 1)
 	if err != nil {
-		return Step{}, err
+		return Commit{}, err
 	}
 	return steps[0], nil
 }
@@ -100,9 +75,9 @@ var mergedBranch = regexp.MustCompile(`\AMerge (?:branch '([^']+)' (?:of|into) [
 
 // MergesOwnBranch reports whether a commit has merged the branch that is checked out, as git pull does. The branch was then at the
 // second parent, so the commits along the first one have arrived last.
-func (r *Repo) MergesOwnBranch(ctx context.Context, s Step) bool {
-	match := mergedBranch.FindStringSubmatch(s.Message)
-	if !s.IsMerge || match == nil {
+func (r *Repo) MergesOwnBranch(ctx context.Context, c Commit) bool {
+	match := mergedBranch.FindStringSubmatch(c.Message)
+	if !c.IsMerge() || match == nil {
 		return false
 	}
 	branch, err := r.git.Line(ctx, "symbolic-ref", "--quiet", "--short", "HEAD")
@@ -110,13 +85,10 @@ func (r *Repo) MergesOwnBranch(ctx context.Context, s Step) bool {
 }
 
 // IsUnpushed reports whether the upstream branch lacks a commit. If there is no such branch, it asks all remote branches.
-func (r *Repo) IsUnpushed(ctx context.Context, commit string) bool { return r.unpushed(ctx)(commit) }
+func (r *Repo) IsUnpushed(ctx context.Context, commit string) bool { return r.Unpushed(ctx)(commit) }
 
 // Blobs returns a reader of the versions of files. The caller closes it.
 func (r *Repo) Blobs() *gitcmd.Blobs { return &gitcmd.Blobs{Git: r.git} }
-
-// Undone returns the start of the ID of the commit that kubectl apl undo has taken back with this one, or "".
-func (s Step) Undone() string { return (&commit{message: s.Message}).undone() }
 
 // Preceding is the newest change before the period of --since. Git records no pushes, so a fast-forward can have brought it to the
 // branch long after its time.
@@ -126,11 +98,11 @@ type Preceding struct {
 }
 
 // Preceding returns the commit as a Preceding, or nil for the oldest commit of the clone.
-func (s Step) Preceding() *Preceding {
-	if s.Parent == "" {
+func (c Commit) Preceding() *Preceding {
+	if c.Parent() == "" {
 		return nil
 	}
-	return &Preceding{ID: s.ID, Arrived: s.Arrived}
+	return &Preceding{ID: c.ID, Arrived: c.Arrived}
 }
 
 // Behind says that the upstream branch, as it was last fetched, has commits that HEAD lacks.

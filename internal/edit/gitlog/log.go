@@ -1,4 +1,6 @@
-package history
+// Package gitlog reads the commits of a clone with the git binary, and reverts them outside the work tree. The histories of values
+// and of objects both walk their commits through it. It knows nothing of apps, and masks no secret.
+package gitlog
 
 import (
 	"context"
@@ -12,9 +14,6 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
-	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
 // Repo is a clone. Reading it needs the git binary, and never the network.
@@ -52,72 +51,80 @@ func Open(ctx context.Context, dir string) (*Repo, error) {
 	return &Repo{git: git, cut: strings.Fields(string(cut)), isPartial: isPartial}, nil
 }
 
-// commit is a commit as git log prints it.
-type commit struct {
-	id, author, message string
-	// arrived is the time of the committer, until arrivals.note replaces it.
-	date, arrived time.Time
-	// parentIDs are the nearest ancestors that the log lists too, if it was made with --parents.
-	parentIDs []string
-	files     []fileChange
-	// isCut is true at the start of a shallow clone, where git shows every file as added.
-	isCut bool
+// Commit is a commit with the files that it changes. Its texts are not masked.
+type Commit struct {
+	ID, Author, Message string
+	// Date is that of the author. Arrived is that of the committer, which is too early for a commit of a merged branch; see Arrivals.
+	Date, Arrived time.Time
+	// Parents are the nearest ancestors that the log lists too, if it was made with --parents.
+	Parents []string
+	Files   []ChangedFile
+	// IsCut is true at the start of a shallow clone, where git shows every file as added.
+	IsCut bool
 }
 
-// fileChange is a changed file. Before and after are the IDs of its blobs, or "" where it does not exist.
-type fileChange struct {
-	path, before, after string
-	isRegular           bool
+// Parent returns the first parent, or "" for the oldest commit of the clone.
+func (c Commit) Parent() string {
+	if len(c.Parents) == 0 {
+		return ""
+	}
+	return c.Parents[0]
+}
+
+// IsMerge reports whether the commit has several parents.
+func (c Commit) IsMerge() bool { return len(c.Parents) > 1 }
+
+// ChangedFile is a file of a Commit. Before and After are the IDs of its blobs, or "" where it does not exist.
+type ChangedFile struct {
+	Path, Before, After string
+	// IsRegular is true if the commit leaves a regular file at the path.
+	IsRegular bool
 }
 
 // The format of a commit in the log, and its number of fields.
 const logFormat, logFields = "%H%x00%P%x00%an%x00%at%x00%ct%x00%B", 6
 
-// log returns the commits of HEAD that change the paths, newest first. A branch without commits has none.
-func (r *Repo) log(ctx context.Context, paths []string, options ...string) ([]*commit, error) {
-	return r.logOf(ctx, "HEAD", paths, options...)
-}
-
-// logOf is like log for other revisions.
-func (r *Repo) logOf(ctx context.Context, revisions string, paths []string, options ...string) ([]*commit, error) {
+// Log returns the commits of some revisions that change one of the paths, newest first. The revisions and the options are those of
+// git log. Each commit lists only the files below the paths. A branch without commits has none.
+func (r *Repo) Log(ctx context.Context, revisions string, paths []string, options ...string) ([]Commit, error) {
 	args := []string{"log", "-z", "--raw", "--root", "--no-abbrev", "--no-renames", "--no-color", "--ignore-missing", "--format=" + logFormat}
 	records, err := r.git.Records(ctx, nil, slices.Concat(args, options, []string{revisions, "--"}, paths)...)
 	if err != nil {
 		return nil, err
 	}
-	var commits []*commit
-	var current *commit
+	var commits []Commit
+	var current *Commit
 	for len(records) > 0 {
 		words := strings.Fields(records[0])
 		switch {
 		case len(words) == 0:
 			records = records[1:]
 		case len(words) >= 5 && len(records) > 1 && current != nil:
-			current.files = append(current.files, newFileChange(records[1], words))
+			current.Files = append(current.Files, newChangedFile(records[1], words))
 			records = records[2:]
 		case len(words) != 1 || len(records) < logFields:
 			return nil, errors.New("git log printed an unknown format; check the log settings in git config")
-		case current != nil && current.id == words[0]: // With -m, a merge is printed once for each parent.
+		case current != nil && current.ID == words[0]: // With -m, a merge is printed once for each parent.
 			records = records[logFields:]
 		default:
-			current = &commit{
-				id: words[0], parentIDs: strings.Fields(records[1]), author: records[2], date: timeOf(records[3]), arrived: timeOf(records[4]),
-				message: records[5], isCut: slices.Contains(r.cut, words[0]),
-			}
-			commits = append(commits, current)
+			commits = append(commits, Commit{
+				ID: words[0], Parents: strings.Fields(records[1]), Author: records[2], Date: timeOf(records[3]), Arrived: timeOf(records[4]),
+				Message: records[5], IsCut: slices.Contains(r.cut, words[0]),
+			})
+			current = &commits[len(commits)-1]
 			records = records[logFields:]
 		}
 	}
 	return commits, nil
 }
 
-// newFileChange takes the words of git's raw format: the modes, the IDs and a status. The last mode and ID are those of
+// newChangedFile takes the words of git's raw format: the modes, the IDs and a status. The last mode and ID are those of
 // the commit. The others are those of its parents, of which -c lists all.
-func newFileChange(path string, words []string) fileChange {
+func newChangedFile(path string, words []string) ChangedFile {
 	sides := len(words) / 2
 	modes := words[:sides]
 	ids := words[sides : 2*sides]
-	return fileChange{path: path, before: blobOrNone(ids[0]), after: blobOrNone(ids[sides-1]), isRegular: strings.HasPrefix(modes[sides-1], "100")}
+	return ChangedFile{Path: path, Before: blobOrNone(ids[0]), After: blobOrNone(ids[sides-1]), IsRegular: strings.HasPrefix(modes[sides-1], "100")}
 }
 
 func blobOrNone(id string) string {
@@ -127,9 +134,9 @@ func blobOrNone(id string) string {
 	return id
 }
 
-// unpushed returns a function that reports whether the upstream branch lacks a commit. If there is no such branch, it
+// Unpushed returns a function that reports whether the upstream branch lacks a commit. If there is no such branch, it
 // reports whether all remote branches lack it.
-func (r *Repo) unpushed(ctx context.Context) func(commit string) bool {
+func (r *Repo) Unpushed(ctx context.Context) func(commit string) bool {
 	out, err := r.git.Output(ctx, "rev-list", "@{upstream}..HEAD", "--")
 	if err != nil {
 		out, err = r.git.Output(ctx, "rev-list", "HEAD", "--not", "--remotes", "--")
@@ -154,17 +161,15 @@ func (r *Repo) Uncommitted(ctx context.Context, paths ...string) ([]string, erro
 	return records, nil
 }
 
-// FormerApps returns the apps whose value files a commit has deleted.
-func (r *Repo) FormerApps(ctx context.Context) ([]app.ID, error) {
-	commits, err := r.log(ctx, []string{layout.ValuesDir}, "--diff-filter=D")
+// FilesAt returns those of some files that a commit has, each as if the commit had added it.
+func (r *Repo) FilesAt(ctx context.Context, commit string, paths []string) (files []ChangedFile, _ error) {
+	records, err := r.git.Records(ctx, nil, append([]string{"ls-tree", "-z", commit, "--"}, paths...)...)
 	if err != nil {
 		return nil, err
 	}
-	var deleted inventory.Repo
-	for _, c := range commits {
-		for _, file := range c.files {
-			deleted.Files = append(deleted.Files, file.path)
-		}
+	for _, record := range records { // MODE TYPE ID\tPATH
+		head, path, _ := strings.Cut(record, "\t")
+		files = append(files, ChangedFile{Path: path, After: strings.Fields(head)[2], IsRegular: strings.HasPrefix(head, "100")})
 	}
-	return deleted.Apps(), nil
+	return files, nil
 }

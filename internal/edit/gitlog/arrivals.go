@@ -1,4 +1,4 @@
-package history
+package gitlog
 
 import (
 	"context"
@@ -8,12 +8,12 @@ import (
 	"time"
 )
 
-// arrivals holds the time at which each commit of HEAD has reached its first parents. For a commit of a merged branch, that is
+// Arrivals holds the time at which each commit of HEAD has reached its first parents. For a commit of a merged branch, that is
 // the time of the merge.
-type arrivals map[string]time.Time
+type Arrivals map[string]time.Time
 
-// readArrivals walks all commits of HEAD.
-func (r *Repo) readArrivals(ctx context.Context) (arrivals, error) {
+// ReadArrivals walks all commits of HEAD.
+func (r *Repo) ReadArrivals(ctx context.Context) (Arrivals, error) {
 	out, err := r.git.Output(ctx, "rev-list", "--timestamp", "--parents", "--ignore-missing", "HEAD", "--")
 	if err != nil {
 		return nil, err
@@ -32,7 +32,7 @@ func (r *Repo) readArrivals(ctx context.Context) (arrivals, error) {
 	for ; len(next) > 0; next = parents[next[0]] {
 		firstParents = append(firstParents, next[0])
 	}
-	arrived := arrivals{}
+	arrived := Arrivals{}
 	for _, id := range slices.Backward(firstParents) {
 		for open := []string{id}; len(open) > 0; open = open[1:] {
 			if _, isOlder := arrived[open[0]]; !isOlder {
@@ -42,13 +42,6 @@ func (r *Repo) readArrivals(ctx context.Context) (arrivals, error) {
 		}
 	}
 	return arrived, nil
-}
-
-// note gives some commits their times of arrival.
-func (a arrivals) note(commits []*commit) {
-	for _, c := range commits {
-		c.arrived = a[c.id]
-	}
 }
 
 // timeOf parses the seconds that git prints. Like git, it takes an invalid date for 1970.
