@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/objecthistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
@@ -54,7 +54,7 @@ func (o *repoOptions) findApps(ctx context.Context, names ...string) (foundApps,
 
 // pastApps holds the apps of the work tree, with the clone in which their earlier versions are read.
 type pastApps struct {
-	releases.Request
+	objecthistory.Request
 	found foundApps
 }
 
@@ -78,5 +78,5 @@ func (o *repoOptions) openPast(ctx context.Context, names ...string) (pastApps, 
 		found.Close()
 		return pastApps{}, err
 	}
-	return pastApps{Request: releases.Request{Apps: found.Apps, Clone: clone, Detector: found.request.Detector, Warn: o.Warn}, found: found}, nil
+	return pastApps{Request: objecthistory.Request{Apps: found.Apps, Clone: clone, Detector: found.request.Detector, Warn: o.Warn}, found: found}, nil
 }

@@ -12,7 +12,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/applist"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/valuehistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
@@ -81,7 +81,7 @@ func (o *historyOptions) run(ctx context.Context, args []string) error {
 		return err
 	}
 	defer tree.Close()
-	clone, err := history.Open(ctx, tree.Dir)
+	clone, err := valuehistory.Open(ctx, tree.Dir)
 	if err != nil {
 		return err
 	}
@@ -142,7 +142,7 @@ func (o *historyOptions) limitOr(byDefault int) int {
 }
 
 // listValues lists the commits that changed the values or the chart of one of App Platform's own apps.
-func (o *historyOptions) listValues(ctx context.Context, tree *repotree.Tree, clone *history.Repo, name string) error {
+func (o *historyOptions) listValues(ctx context.Context, tree *repotree.Tree, clone *valuehistory.Repo, name string) error {
 	named, _ := itempath.Parse(o.path) // values.ParsePath below reports an invalid path.
 	if itempath.HasSelector(named) {   // such as env[name=A]
 		return fmt.Errorf("--path: use the list's key, %s; values --blame takes a path by identity", itempath.Key(named))
@@ -175,16 +175,16 @@ func (o *historyOptions) listValues(ctx context.Context, tree *repotree.Tree, cl
 }
 
 // request builds the history request for the named app. The name can also be that of a workload or a pod.
-func (o *historyOptions) request(ctx context.Context, tree *repotree.Tree, clone *history.Repo, name string) (history.Request, error) {
+func (o *historyOptions) request(ctx context.Context, tree *repotree.Tree, clone *valuehistory.Repo, name string) (valuehistory.Request, error) {
 	repo, err := tree.Repo(ctx)
 	if err != nil {
-		return history.Request{}, err
+		return valuehistory.Request{}, err
 	}
 	if len(inventory.AppsNamed(name, repo.Apps())) == 0 {
 		// A rollback removes an app's files, so look for the app in earlier commits too.
 		former, err := clone.FormerApps(ctx)
 		if err != nil {
-			return history.Request{}, err
+			return valuehistory.Request{}, err
 		}
 		for _, id := range former { // repo.Apps derives the apps from the file names, so this adds the app.
 			repo.Files = append(repo.Files, layout.ManagedFile(id))
@@ -195,16 +195,16 @@ func (o *historyOptions) request(ctx context.Context, tree *repotree.Tree, clone
 		// The name does not match an app, so try it as a workload or a pod.
 		names, err = o.appsFor(ctx, tree, names)
 		if err != nil {
-			return history.Request{}, err
+			return valuehistory.Request{}, err
 		}
 	}
 	ids, err := applist.Select(repo, names, "")
 	if err != nil {
-		return history.Request{}, err
+		return valuehistory.Request{}, err
 	}
 	if len(ids) > 1 {
-		return history.Request{}, fmt.Errorf("%q fits %d apps; name one of %s", name, len(ids), phrase.List(phrase.Strings(ids), report.Few))
+		return valuehistory.Request{}, fmt.Errorf("%q fits %d apps; name one of %s", name, len(ids), phrase.List(phrase.Strings(ids), report.Few))
 	}
 	application, _ := applist.Application(repo, ids[0]) // Ignore a broken file: that is when users need the history most.
-	return history.RequestFor(ids[0], application, o.OfflineHelm(ctx)), nil
+	return valuehistory.RequestFor(ids[0], application, o.OfflineHelm(ctx)), nil
 }

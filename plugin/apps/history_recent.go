@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/repotree"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/objecthistory"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/valuehistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
@@ -16,7 +16,7 @@ import (
 // listRecent lists the latest commits of all apps outside a values repo. People get each commit as soon as it is known.
 func (o *historyOptions) listRecent(ctx context.Context) error {
 	limit := o.limitOr(defaultReleases)
-	recent, err := o.readRecent(ctx, limit, func(soFar *releases.Recent) error {
+	recent, err := o.readRecent(ctx, limit, func(soFar *objecthistory.Recent) error {
 		if !o.HumanReadable() {
 			return nil
 		}
@@ -32,19 +32,19 @@ func (o *historyOptions) listRecent(ctx context.Context) error {
 }
 
 // readRecent reads the commits that changed the objects of any app. In a values repo, only the add-ons count.
-func (o *historyOptions) readRecent(ctx context.Context, limit int, found func(*releases.Recent) error) (*releases.Recent, error) {
+func (o *historyOptions) readRecent(ctx context.Context, limit int, found func(*objecthistory.Recent) error) (*objecthistory.Recent, error) {
 	past, err := o.openPast(ctx)
 	if err != nil {
 		return nil, err
 	}
 	defer past.Close()
-	request := releases.RecentRequest{Request: past.Request, OnlyAddOns: o.ArgoRoot == ""}
+	request := objecthistory.RecentRequest{Request: past.Request, OnlyAddOns: o.ArgoRoot == ""}
 	request.Limit = limit
 	request.Since = o.earliest
 	if o.Format == cli.Table {
 		request.MaxEffects = report.Few
 	}
-	recent := releases.NewRecent(ctx, past.Clone)
+	recent := objecthistory.NewRecent(ctx, past.Clone)
 	if err := recent.Read(ctx, request, found); err != nil {
 		return nil, err
 	}
@@ -52,13 +52,13 @@ func (o *historyOptions) readRecent(ctx context.Context, limit int, found func(*
 }
 
 // findWayBackFromRemoval sets the undo of the last commit if that removes an app, which then has no history of its own.
-func (o *historyOptions) findWayBackFromRemoval(ctx context.Context, past pastApps, recent *releases.Recent) error {
-	removesApp := func(effect releases.AppEffect) bool { return effect.IsRemoved }
+func (o *historyOptions) findWayBackFromRemoval(ctx context.Context, past pastApps, recent *objecthistory.Recent) error {
+	removesApp := func(effect objecthistory.AppEffect) bool { return effect.IsRemoved }
 	if len(recent.Entries) == 0 || recent.Behind != nil || !slices.ContainsFunc(recent.Entries[0].Effects, removesApp) {
 		return nil
 	}
-	last, err := releases.FindUndo(ctx, past.Request, releases.Selection{OnlyAddOns: o.ArgoRoot == ""})
-	if errors.As(err, new(releases.NotLastError)) {
+	last, err := objecthistory.FindUndo(ctx, past.Request, objecthistory.Selection{OnlyAddOns: o.ArgoRoot == ""})
+	if errors.As(err, new(objecthistory.NotLastError)) {
 		return nil
 	}
 	if err != nil || last == nil || last.Commit.ID != recent.Entries[0].ID {
@@ -71,7 +71,7 @@ func (o *historyOptions) findWayBackFromRemoval(ctx context.Context, past pastAp
 }
 
 // listRecentOfPlatform lists the latest commits of all apps of a values repo, with its add-ons.
-func (o *historyOptions) listRecentOfPlatform(ctx context.Context, tree *repotree.Tree, clone *history.Repo) error {
+func (o *historyOptions) listRecentOfPlatform(ctx context.Context, tree *repotree.Tree, clone *valuehistory.Repo) error {
 	const forPeople, forScripts = 20, 100
 	limit := o.limitOr(forScripts)
 	if o.Format == cli.Table {
@@ -86,9 +86,9 @@ func (o *historyOptions) listRecentOfPlatform(ctx context.Context, tree *repotre
 	if err != nil {
 		return err
 	}
-	recent := releases.NewRecent(ctx, clone.Repo)
+	recent := objecthistory.NewRecent(ctx, clone.Repo)
 	if inventory.HasAddOns(files.Files) {
-		recent, err = o.readRecent(ctx, limit, func(*releases.Recent) error { return nil })
+		recent, err = o.readRecent(ctx, limit, func(*objecthistory.Recent) error { return nil })
 		if err != nil {
 			return err
 		}

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/objecthistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/undo"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
@@ -32,7 +32,7 @@ func (o *historyOptions) listReleases(ctx context.Context, args []string) error 
 	request.Limit = o.limitOr(defaultReleases)
 	request.Since = o.earliest
 	request.Path = o.path
-	read, err := releases.Read(ctx, app, request, func(soFar *releases.History) error {
+	read, err := objecthistory.Read(ctx, app, request, func(soFar *objecthistory.History) error {
 		if !o.HumanReadable() {
 			return nil
 		}
@@ -51,7 +51,7 @@ func (o *historyOptions) listReleases(ctx context.Context, args []string) error 
 }
 
 // findWayBack sets the command that takes back the last change.
-func (o *historyOptions) findWayBack(ctx context.Context, past pastApps, h *releases.History) error {
+func (o *historyOptions) findWayBack(ctx context.Context, past pastApps, h *objecthistory.History) error {
 	if h.Last == nil {
 		return nil
 	}
@@ -65,7 +65,7 @@ func (o *historyOptions) findWayBack(ctx context.Context, past pastApps, h *rele
 }
 
 // wayBack tries the undo of a change, and returns the command for it.
-func (o *historyOptions) wayBack(ctx context.Context, past pastApps, last *releases.Undo) undo.WayBack {
+func (o *historyOptions) wayBack(ctx context.Context, past pastApps, last *objecthistory.Undo) undo.WayBack {
 	o.Streams.Busy(ctx, "trying the way back")
 	open := func(ctx context.Context, apps []string) (appedit.Repo, appedit.EditRequest, error) {
 		repo, err := o.withoutWarnings().openToRender(ctx, purpose{}, apps...)

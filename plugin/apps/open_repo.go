@@ -12,8 +12,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/valuehistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
@@ -266,7 +266,7 @@ func (o *valuesOptions) undoCommand(commit string, edits *appedit.Edits) finding
 	if !edits.AreOfPlatform() {
 		return o.Repo.Git("revert", fmt.Sprintf("%.10s", commit)) + " && " + o.PushCommand()
 	}
-	command := history.UndoCommand(commit, edits.Changed()).With("--push")
+	command := valuehistory.UndoCommand(commit, edits.Changed()).With("--push")
 	if o.allowImmutable {
 		command = command.With("--allow-immutable")
 	}

@@ -10,8 +10,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/objecthistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
@@ -160,7 +160,7 @@ func (o *setOptions) run(ctx context.Context, args []string) error {
 			return err
 		}
 		defer found.Close()
-		request.FromPast, err = releases.ImagesAt(ctx, found.Apps, request.From, found.request.Detector)
+		request.FromPast, err = objecthistory.ImagesAt(ctx, found.Apps, request.From, found.request.Detector)
 		if err == nil {
 			clone, _ := o.OpenRepo() // A write reports the error.
 			err = request.FromPast.CheckNotRepeated(ctx, clone, request.From)

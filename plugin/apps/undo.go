@@ -14,9 +14,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/applist"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/objecthistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/undo"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/valuehistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -81,7 +81,7 @@ func (o *undoOptions) run(ctx context.Context, names []string) error {
 		request.Clone = past.Clone
 	}
 	result, err := undo.Prepare(ctx, request)
-	if errors.As(err, new(releases.NotLastError)) {
+	if errors.As(err, new(objecthistory.NotLastError)) {
 		return cli.RefusalError{Cause: err}
 	}
 	if err != nil {
@@ -115,11 +115,11 @@ func (o *undoOptions) request(ctx context.Context, names []string) (request undo
 	if err != nil {
 		return request, false, err
 	}
-	request.Overrides = &history.UndoRequest{Log: o.FileLog(tree.Dir)}
+	request.Overrides = &valuehistory.UndoRequest{Log: o.FileLog(tree.Dir)}
 	helm := o.OfflineHelm(ctx)
 	for _, id := range listed.files.Apps() {
 		application, _ := applist.Application(listed.files, id) // The edit reports a broken file.
-		request.Overrides.Apps = append(request.Overrides.Apps, history.RequestFor(id, application, helm))
+		request.Overrides.Apps = append(request.Overrides.Apps, valuehistory.RequestFor(id, application, helm))
 	}
 	if len(names) > 0 {
 		request.Overrides.Of = listed.ids

@@ -9,7 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/live"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/valuehistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
@@ -62,7 +62,7 @@ type ListedOverride struct {
 	Why            string         `json:"why,omitempty"`
 	Next           finding.Advice `json:"next,omitempty"`
 	// LastChange is the last commit in which someone set the override. Updates that follow the platform do not count.
-	LastChange *history.Commit `json:"lastChange,omitempty"`
+	LastChange *valuehistory.Commit `json:"lastChange,omitempty"`
 }
 
 // ListOverrides lists the overrides of apps with their states.
@@ -167,7 +167,7 @@ func listStates(a App, overrides []overridestate.Override) (items []ListedOverri
 func listInFull(ctx context.Context, a App, loaded overridestate.App) []ListedOverride {
 	overrides := loaded.Overrides(ctx, a.Detector)
 	masker := maskerOf(ctx, a, loaded, overrides)
-	describer := history.NewDescriber(masker)
+	describer := valuehistory.NewDescriber(masker)
 	items := listStates(a, overrides)
 	for i, o := range overrides {
 		shown := masker.Path(o.Path)
@@ -195,7 +195,7 @@ func maskerOf(ctx context.Context, a App, loaded overridestate.App, overrides []
 
 // lastChange returns the last commit in which someone set an override, or nil. It passes over the commits that only
 // followed the platform, unless there is no other.
-func lastChange(ctx context.Context, loaded overridestate.App, o overridestate.Override, describer history.Describer) (last *history.Commit) {
+func lastChange(ctx context.Context, loaded overridestate.App, o overridestate.Override, describer valuehistory.Describer) (last *valuehistory.Commit) {
 	past, _ := loaded.Past.(*overridestate.History) // state.Load makes no other type.
 	if o.IsRemoval {
 		if commit := past.Removal(ctx, o.Path); commit != nil {
@@ -206,7 +206,7 @@ func lastChange(ctx context.Context, loaded overridestate.App, o overridestate.O
 	for commit := past.Origin(ctx, o.Path, o.Value).Commit; commit != nil; commit = past.Earlier(ctx, commit, o.Path) {
 		last = describer.Describe(*commit, loaded.ID)
 		// A commit caused by the platform only merged its changes into the override, so look further back.
-		if last.Cause != history.Platform {
+		if last.Cause != valuehistory.Platform {
 			break
 		}
 	}

@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/ideschema"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/valuehistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
@@ -82,8 +82,8 @@ type Source interface {
 
 // ValuePast says who has last changed a value, and what it has replaced.
 type ValuePast struct {
-	LastChange  *history.Commit `json:"lastChange,omitempty"`
-	Uncommitted bool            `json:"uncommitted,omitempty"`
+	LastChange  *valuehistory.Commit `json:"lastChange,omitempty"`
+	Uncommitted bool                 `json:"uncommitted,omitempty"`
 	// Hides holds the values of the lower layers, the highest first. It is nil in a values repo.
 	Hides []origin.Overridden `json:"hides,omitempty"`
 }

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/valuehistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
@@ -27,7 +27,7 @@ func (argoSource) Past(ctx context.Context, r Repo, a App, hide func(string) str
 
 // blameLine returns the commit that git blame names for the line of a value. It returns nil for a line that no file of the
 // work tree has, and reports whether the line is not committed.
-func (r Repo) blameLine(ctx context.Context, a App, at origin.Origin, hide func(string) string) (_ *history.Commit, isUncommitted bool) {
+func (r Repo) blameLine(ctx context.Context, a App, at origin.Origin, hide func(string) string) (_ *valuehistory.Commit, isUncommitted bool) {
 	inputs := changeset.Paths{}
 	inputs.Add(a.Argo.Inputs()...)
 	if at.Line == 0 || !inputs.Covers(at.File) {
@@ -48,13 +48,13 @@ func (r Repo) blameLine(ctx context.Context, a App, at origin.Origin, hide func(
 		fields[name] = value
 	}
 	seconds, _ := strconv.ParseInt(fields["author-time"], 10, 64) // git always writes it.
-	commit := &history.Commit{ID: id, Author: fields["author"], Date: time.Unix(seconds, 0).UTC(), Subject: hide(fields["summary"]), Cause: history.Edit}
+	commit := &valuehistory.Commit{ID: id, Author: fields["author"], Date: time.Unix(seconds, 0).UTC(), Subject: hide(fields["summary"]), Cause: valuehistory.Edit}
 	if move.HasSecret(a.Detector, commit.Subject) {
 		commit.Subject = urlmask.Mask
 	}
 	if _, startsHistory := fields["boundary"]; startsHistory {
 		if isShallow, _ := git.Line(ctx, "rev-parse", "--is-shallow-repository"); isShallow == "true" {
-			commit.Cause = history.Unknown
+			commit.Cause = valuehistory.Unknown
 		}
 	}
 	return commit, false

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/ideschema"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/valuehistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
@@ -97,12 +97,12 @@ func (platformSource) Past(ctx context.Context, r Repo, a App, _ func(string) st
 }
 
 // readHistory reads the commits that have changed an app.
-func (r Repo) readHistory(ctx context.Context, a App) (*history.History, error) {
-	clone, err := history.Open(ctx, r.Tree.Dir)
+func (r Repo) readHistory(ctx context.Context, a App) (*valuehistory.History, error) {
+	clone, err := valuehistory.Open(ctx, r.Tree.Dir)
 	if err != nil {
 		return nil, err
 	}
-	return clone.Read(ctx, history.RequestFor(a.ID, a.Application, r.Helm))
+	return clone.Read(ctx, valuehistory.RequestFor(a.ID, a.Application, r.Helm))
 }
 
 func (platformSource) searchKeys(ctx context.Context, r Repo, query ideschema.Query) (*ideschema.KeyList, error) {

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/valuehistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/origin"
@@ -49,7 +49,7 @@ func ListValues(ctx context.Context, repo Repo, request ValuesRequest) (*ValueLi
 }
 
 // BlameValues lists the values of an app, each with its last commit. The commands that it suggests run git in dir.
-func BlameValues(ctx context.Context, repo Repo, request ValuesRequest, dir string) (*history.Blame, error) {
+func BlameValues(ctx context.Context, repo Repo, request ValuesRequest, dir string) (*valuehistory.Blame, error) {
 	selected, err := selectValues(ctx, repo, request)
 	if err != nil {
 		return nil, err

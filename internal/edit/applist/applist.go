@@ -14,7 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/live"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/valuehistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -59,9 +59,9 @@ type App struct {
 	NeedAttention int   `json:"needAttention,omitempty"`
 	Files         Files `json:"files"`
 	// LastChange is the newest commit that changes one of the files. Uncommitted is true if one has changed since.
-	LastChange  *history.Commit   `json:"lastChange,omitempty"`
-	Uncommitted bool              `json:"uncommitted,omitempty"`
-	Findings    []finding.Finding `json:"findings,omitempty"`
+	LastChange  *valuehistory.Commit `json:"lastChange,omitempty"`
+	Uncommitted bool                 `json:"uncommitted,omitempty"`
+	Findings    []finding.Finding    `json:"findings,omitempty"`
 
 	source chart.Source
 }
@@ -226,19 +226,19 @@ func (a *App) readOverrides(repo inventory.Repo, detector *secret.Detector) erro
 }
 
 // AddLastChanges fills in the last change of each app, from the clone at dir that has the given work tree. The
-// messages argument is that of history.LastRequest.
+// messages argument is that of valuehistory.LastRequest.
 func (l *List) AddLastChanges(ctx context.Context, dir string, workTree inventory.Repo, messages bool) error {
-	clone, err := history.Open(ctx, dir)
+	clone, err := valuehistory.Open(ctx, dir)
 	if err != nil {
 		return err
 	}
 	owners := map[string]app.ID{}
 	for _, a := range l.Items {
-		for _, file := range (history.Request{App: a.ID(), ApplicationFile: a.Files.Application}).Files() {
+		for _, file := range (valuehistory.Request{App: a.ID(), ApplicationFile: a.Files.Application}).Files() {
 			owners[file] = a.ID()
 		}
 	}
-	last, err := clone.LastCommits(ctx, history.LastRequest{Owners: owners, Messages: messages, WorkTree: workTree})
+	last, err := clone.LastCommits(ctx, valuehistory.LastRequest{Owners: owners, Messages: messages, WorkTree: workTree})
 	if err != nil {
 		return err
 	}

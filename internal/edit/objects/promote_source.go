@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/objecthistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/promotion"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -22,7 +22,7 @@ type imageSource struct {
 	hiders            []appedit.Hider
 	isAssumed         bool
 	// past is nil unless the source is an app in an earlier commit. There are no apps then.
-	past *releases.Images
+	past *objecthistory.Images
 }
 
 // newImageSource returns the source of a promotion.

@@ -9,7 +9,7 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/objecthistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
@@ -29,7 +29,7 @@ type SetRequest struct {
 	Subcommand workload.Subcommand
 	Change     workload.Change
 	// FromPast holds the images of From if that is APP@REV, and is otherwise nil.
-	FromPast *releases.Images
+	FromPast *objecthistory.Images
 	// Targets names objects, pods and apps. If it is empty, the workloads of all apps are changed.
 	Targets []string
 	// Namespace limits the objects to one namespace, unless it is "".

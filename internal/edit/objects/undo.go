@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/objecthistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/keysearch"
@@ -17,7 +17,7 @@ import (
 // UndoRequest is the input of Undo. Its EditRequest has no edits.
 type UndoRequest struct {
 	appedit.EditRequest
-	Apps []releases.AppChange
+	Apps []objecthistory.AppChange
 	// Others holds the edits that take the same commit back in the platform's own apps.
 	Others []appedit.AppEdit
 }
@@ -27,7 +27,7 @@ type undoing struct {
 	name    string
 	sources []*renderedApp
 	today   []manifest.Text
-	releases.Inverse
+	objecthistory.Inverse
 }
 
 // Undo finds the edits that give the fields which a commit has changed their earlier values, and checks them as Set does. It is for
@@ -110,7 +110,7 @@ func countFields(wanted []wantedObject) (count int) {
 }
 
 // undoing renders all sources of an app, and inverts its change. It returns an obstacle if no edit can take that back.
-func (f *finder) undoing(ctx context.Context, change releases.AppChange) (a undoing, obstacle string) {
+func (f *finder) undoing(ctx context.Context, change objecthistory.AppChange) (a undoing, obstacle string) {
 	if change.Obstacle != "" {
 		return a, change.Obstacle
 	}
@@ -135,7 +135,7 @@ func (a undoing) wantedObjects() (wanted []wantedObject) {
 	if len(a.Wanted) == 0 {
 		return asTheyAre(a.sources)
 	}
-	trees, isWantedKind := map[manifest.ID]releases.Wanted{}, map[string]bool{}
+	trees, isWantedKind := map[manifest.ID]objecthistory.Wanted{}, map[string]bool{}
 	for _, w := range a.Wanted {
 		trees[w.ID] = w
 		isWantedKind[w.ID.Kind] = true
@@ -151,7 +151,7 @@ func (a undoing) wantedObjects() (wanted []wantedObject) {
 }
 
 // restoredTo returns the target with its earlier values.
-func (t Target) restoredTo(w releases.Wanted) wantedObject {
+func (t Target) restoredTo(w objecthistory.Wanted) wantedObject {
 	if t.isSecret() {
 		return wantedObject{Target: t, refusal: "no edit writes a Secret"}
 	}

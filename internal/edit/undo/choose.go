@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/objecthistory"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/valuehistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -20,14 +20,14 @@ import (
 
 // change is what the chosen commit has done. At least one of its two parts is set.
 type change struct {
-	objects   *releases.Undo
-	overrides *history.Undo
+	objects   *objecthistory.Undo
+	overrides *valuehistory.Undo
 	clone     *gitlog.Repo
 	// whyNotMeant is that of appedit.EditRequest. It is nil if the user has named the commit.
 	whyNotMeant func(ctx context.Context, parent string) (string, error)
 }
 
-func (c change) commit() history.Commit {
+func (c change) commit() valuehistory.Commit {
 	if c.objects == nil {
 		return c.overrides.Commit
 	}
@@ -66,9 +66,9 @@ func (c change) apps() (names []string) {
 func (c change) command(commit string) finding.Advice {
 	switch {
 	case c.objects == nil:
-		return history.UndoCommand(commit, c.apps())
+		return valuehistory.UndoCommand(commit, c.apps())
 	case !c.objects.IsOfNamedApps:
-		return history.UndoCommand(commit, nil)
+		return valuehistory.UndoCommand(commit, nil)
 	}
 	return finding.Command("kubectl apl undo", c.objects.Names()...).With("--commit", fmt.Sprintf("%.10s", commit))
 }
@@ -92,9 +92,9 @@ func (r Request) choose(ctx context.Context) (change, error) {
 	}
 	overrides, err := r.valuesRepo().Undo(ctx, request)
 	switch {
-	case errors.Is(err, history.ErrNoChange) && objects != nil:
+	case errors.Is(err, valuehistory.ErrNoChange) && objects != nil:
 		return change{objects: objects}, nil
-	case errors.Is(err, history.ErrNoChange):
+	case errors.Is(err, valuehistory.ErrNoChange):
 		return change{}, r.errNoChange("overrides", phrase.Strings(request.Of))
 	case err != nil:
 		return change{}, err
@@ -114,9 +114,9 @@ func (r Request) selectsObjects() bool {
 	return r.Past != nil && (!r.selectsOverrides() || len(r.Overrides.Of) == 0)
 }
 
-func (r Request) valuesRepo() *history.Repo { return &history.Repo{Repo: r.Clone} }
+func (r Request) valuesRepo() *valuehistory.Repo { return &valuehistory.Repo{Repo: r.Clone} }
 
-func (r Request) ofOverrides() history.UndoRequest {
+func (r Request) ofOverrides() valuehistory.UndoRequest {
 	request := *r.Overrides
 	request.Commit = r.Commit
 	request.HasFailed = r.HasFailed
@@ -124,8 +124,8 @@ func (r Request) ofOverrides() history.UndoRequest {
 }
 
 // selection returns the named apps, with the commit of the request.
-func (r Request) selection() (releases.Selection, error) {
-	s := releases.Selection{Commit: r.Commit, OnlyAddOns: r.Overrides != nil, HasFailed: r.HasFailed}
+func (r Request) selection() (objecthistory.Selection, error) {
+	s := objecthistory.Selection{Commit: r.Commit, OnlyAddOns: r.Overrides != nil, HasFailed: r.HasFailed}
 	for _, name := range r.Apps {
 		apps, err := r.Past.Apps.Each(name)
 		if err != nil {
@@ -137,7 +137,7 @@ func (r Request) selection() (releases.Selection, error) {
 }
 
 // chooseInObjects returns what the selected commit has done to the apps that App Platform does not compute, or nil.
-func (r Request) chooseInObjects(ctx context.Context) (*releases.Undo, error) {
+func (r Request) chooseInObjects(ctx context.Context) (*objecthistory.Undo, error) {
 	if r.Past == nil {
 		return nil, nil
 	}
@@ -148,17 +148,17 @@ func (r Request) chooseInObjects(ctx context.Context) (*releases.Undo, error) {
 	if err != nil {
 		return nil, err
 	}
-	return releases.FindUndo(ctx, *r.Past, s)
+	return objecthistory.FindUndo(ctx, *r.Past, s)
 }
 
 // chooseInAddOns is chooseInObjects for a request that can also select a change of overrides.
-func (r Request) chooseInAddOns(ctx context.Context) (*releases.Undo, error) {
+func (r Request) chooseInAddOns(ctx context.Context) (*objecthistory.Undo, error) {
 	edit, undone, err := r.valuesRepo().EditOf(ctx, r.ofOverrides(), "HEAD")
 	if err != nil {
 		return nil, err
 	}
 	if r.selectsObjects() && (r.Commit == "" || edit == "") {
-		later, err := releases.FindUndo(ctx, *r.Past, releases.Selection{OnlyAddOns: true, Commit: r.Commit, After: edit, HasFailed: r.HasFailed})
+		later, err := objecthistory.FindUndo(ctx, *r.Past, objecthistory.Selection{OnlyAddOns: true, Commit: r.Commit, After: edit, HasFailed: r.HasFailed})
 		if err != nil || (later != nil && !later.Merges(ctx, edit)) {
 			return later, err
 		}
@@ -174,7 +174,7 @@ func (r Request) chooseInAddOns(ctx context.Context) (*releases.Undo, error) {
 	if isUnfinished && r.Commit == "" {
 		return nil, nil
 	}
-	return releases.FindUndo(ctx, *r.Past, releases.Selection{OnlyAddOns: true, Commit: edit})
+	return objecthistory.FindUndo(ctx, *r.Past, objecthistory.Selection{OnlyAddOns: true, Commit: edit})
 }
 
 // errNoChange returns the error for a selection of apps and a commit that has no change of something, such as "overrides".

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/objecthistory"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/valuehistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -57,7 +57,7 @@ func (e editor) checkUnfinished(ctx context.Context) error {
 	}
 	const format = "commit %.10s of an earlier run was not pushed, because %s; take it back with %s, or publish it with %s"
 	back := finding.Git(e.dir, "revert", fmt.Sprintf("%.10s", e.DoneBy))
-	return releases.NotLastError{Cause: finding.Errorf(format, e.DoneBy, why, back, e.Retry.With("--push"))}
+	return objecthistory.NotLastError{Cause: finding.Errorf(format, e.DoneBy, why, back, e.Retry.With("--push"))}
 }
 
 // editsOfOverrides returns the edits of the platform's own apps.
@@ -127,4 +127,4 @@ func causeOf(edits *appedit.Edits) string {
 func (e editor) caution(sentence string) { e.Caution = phrase.Join(" ", e.Caution, sentence) }
 
 // forAllApps returns the command that takes the commit back without names.
-func (e editor) forAllApps() finding.Advice { return history.UndoCommand(e.Commit, nil) }
+func (e editor) forAllApps() finding.Advice { return valuehistory.UndoCommand(e.Commit, nil) }

@@ -8,9 +8,9 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/objecthistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/valuehistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -126,7 +126,7 @@ func (e editor) revertFiles(ctx context.Context, f files) error {
 		return e.stopAtField(ctx, outcome)
 	case stepIneffective:
 		missed := appedit.MissedField{App: outcome.App, Reason: "a revert does not restore " + outcome.App + ", because later commits set the same fields elsewhere"}
-		return e.refuse(ctx, missed, "take it back in that app first: "+history.UndoCommand(e.Commit, []string{outcome.App}))
+		return e.refuse(ctx, missed, "take it back in that app first: "+valuehistory.UndoCommand(e.Commit, []string{outcome.App}))
 	case stepOnlySearch:
 		return e.revertFiles(ctx, files{shared: f.shared})
 	}
@@ -167,32 +167,32 @@ const (
 // nextStep returns what to do with the outcomes of a revert of some files. For a refusal, it also returns the outcome that causes
 // it. searches is true if the apps may get overrides. Otherwise the undo is a git revert, from which a later override of some
 // apps is no reason to refrain.
-func nextStep(outcomes []releases.Outcome, f files, searches bool) (step, releases.Outcome) {
-	count := func(matches func(releases.Outcome) bool) int { return len(group.Where(outcomes, matches)) }
+func nextStep(outcomes []objecthistory.Outcome, f files, searches bool) (step, objecthistory.Outcome) {
+	count := func(matches func(objecthistory.Outcome) bool) int { return len(group.Where(outcomes, matches)) }
 	conflicts := group.Where(outcomes, hasConflict)
-	left := group.Where(outcomes, func(o releases.Outcome) bool { return o.IsLeft })
-	areDone := count(func(o releases.Outcome) bool { return o.WasDone }) == len(outcomes)
+	left := group.Where(outcomes, func(o objecthistory.Outcome) bool { return o.IsLeft })
+	areDone := count(func(o objecthistory.Outcome) bool { return o.WasDone }) == len(outcomes)
 	isEmpty := len(f.reverted) == 0
-	isUnheardOf := func(o releases.Outcome) bool { return o.HasNewValue || (o.HasSideEffect && o.IsLeft) }
-	hasObstacle := func(o releases.Outcome) bool { return o.Obstacle != "" }
+	isUnheardOf := func(o objecthistory.Outcome) bool { return o.HasNewValue || (o.HasSideEffect && o.IsLeft) }
+	hasObstacle := func(o objecthistory.Outcome) bool { return o.Obstacle != "" }
 	switch {
 	case areDone && (searches || isEmpty):
-		return stepNothing, releases.Outcome{}
+		return stepNothing, objecthistory.Outcome{}
 	case len(conflicts) == len(outcomes), len(conflicts) > 0 && searches:
 		return stepConflict, conflicts[0]
 	case len(left) > 0 && !searches:
 		return stepIneffective, left[0]
 	case searches && !isEmpty && count(isUnheardOf) > 0:
-		return stepOnlySearch, releases.Outcome{}
+		return stepOnlySearch, objecthistory.Outcome{}
 	case len(left) > 0, isEmpty && len(f.shared) > 0 && count(hasObstacle) > 0:
-		return stepSearch, releases.Outcome{}
+		return stepSearch, objecthistory.Outcome{}
 	case isEmpty:
-		return stepNothing, releases.Outcome{}
+		return stepNothing, objecthistory.Outcome{}
 	}
-	return stepRevert, releases.Outcome{}
+	return stepRevert, objecthistory.Outcome{}
 }
 
-func hasConflict(o releases.Outcome) bool { return o.HasConflict }
+func hasConflict(o objecthistory.Outcome) bool { return o.HasConflict }
 
 // revert checks a revert, together with the edits of overrides.
 func (e editor) revert(ctx context.Context, revert appedit.Revert) (err error) {
@@ -216,9 +216,9 @@ func (e editor) revert(ctx context.Context, revert appedit.Revert) (err error) {
 }
 
 // search finds the keys and lines of what a revert leaves of the commit, and checks them together with that revert.
-func (e editor) search(ctx context.Context, revert appedit.Revert, outcomes []releases.Outcome, shared []string) (err error) {
+func (e editor) search(ctx context.Context, revert appedit.Revert, outcomes []objecthistory.Outcome, shared []string) (err error) {
 	request := objects.UndoRequest{EditRequest: e.Request, Others: e.editsOfOverrides()}
-	for _, o := range group.Where(outcomes, func(o releases.Outcome) bool { return o.IsLeft || o.Obstacle != "" }) {
+	for _, o := range group.Where(outcomes, func(o objecthistory.Outcome) bool { return o.IsLeft || o.Obstacle != "" }) {
 		request.Apps = append(request.Apps, o.AppChange)
 	}
 	repo := e.repo
@@ -248,9 +248,9 @@ func (e editor) search(ctx context.Context, revert appedit.Revert, outcomes []re
 }
 
 // cautionOfLaterValues names the apps in which later commits keep a revert from restoring a field.
-func (e editor) cautionOfLaterValues(outcomes []releases.Outcome) {
+func (e editor) cautionOfLaterValues(outcomes []objecthistory.Outcome) {
 	var apps []string
-	for _, o := range group.Where(outcomes, func(o releases.Outcome) bool { return o.HasConflict || o.HasNewValue }) {
+	for _, o := range group.Where(outcomes, func(o objecthistory.Outcome) bool { return o.HasConflict || o.HasNewValue }) {
 		apps = append(apps, o.App)
 	}
 	if apps != nil {
@@ -266,7 +266,7 @@ func (e editor) stopAtConflict(ctx context.Context, file string) error {
 	if err != nil {
 		return err
 	}
-	if !slices.ContainsFunc(outcomes, func(o releases.Outcome) bool { return !o.WasDone }) {
+	if !slices.ContainsFunc(outcomes, func(o objecthistory.Outcome) bool { return !o.WasDone }) {
 		return e.revert(ctx, appedit.Revert{})
 	}
 	if i := slices.IndexFunc(outcomes, hasConflict); i >= 0 && undo.IsOfNamedApps {
@@ -279,7 +279,7 @@ func (e editor) stopAtConflict(ctx context.Context, file string) error {
 	return e.refuseConflict(ctx, conflict{MissedField: appedit.MissedField{App: undo.Apps[0].App, Field: file}, commit: later})
 }
 
-func (e editor) stopAtField(ctx context.Context, o releases.Outcome) error {
+func (e editor) stopAtField(ctx context.Context, o objecthistory.Outcome) error {
 	later, err := e.change.objects.LaterChangeOf(ctx, o)
 	if err != nil {
 		return err

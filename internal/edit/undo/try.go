@@ -5,8 +5,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/objecthistory"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/valuehistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/rules"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -21,7 +21,7 @@ type WayBack struct {
 }
 
 // Try checks the undo of a change that a history has found, and returns the command to offer.
-func Try(ctx context.Context, clone *gitlog.Repo, last *releases.Undo, options Options) WayBack {
+func Try(ctx context.Context, clone *gitlog.Repo, last *objecthistory.Undo, options Options) WayBack {
 	c := change{clone: clone, objects: last}
 	result, err := c.prepare(ctx, options)
 	if err != nil {
@@ -30,7 +30,7 @@ func Try(ctx context.Context, clone *gitlog.Repo, last *releases.Undo, options O
 	defer result.Close()
 	switch d := decision.Decide(decision.Writer{}, result.Brought()...); {
 	case result.NeedsAllApps:
-		return WayBack{Command: history.UndoCommand(result.Commit, nil), Note: "That only shows the undo of the whole commit, which can change other apps too."}
+		return WayBack{Command: valuehistory.UndoCommand(result.Commit, nil), Note: "That only shows the undo of the whole commit, which can change other apps too."}
 	case d.Answer == decision.Refuse && decision.ClassOf(d.Causes[0]) == rules.Unchecked:
 		return WayBack{Command: result.Retry, Note: "That only shows the undo, since " + d.Causes[0].Message + "."}
 	case result.Refused(), d.Answer == decision.Refuse:

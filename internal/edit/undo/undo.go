@@ -10,8 +10,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/objecthistory"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/valuehistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -27,9 +27,9 @@ type Request struct {
 	Apps  []string
 	Clone *gitlog.Repo
 	// Past reads the earlier objects of such apps. It is nil in a values repo without add-ons.
-	Past *releases.Request
+	Past *objecthistory.Request
 	// Overrides has the platform's own apps, and the named ones among them. It is nil outside a values repo.
-	Overrides *history.UndoRequest
+	Overrides *valuehistory.UndoRequest
 	// HasFailed reports whether the last edit in this clone was the undo that has a mark of gitlog.UndoMark, and has failed.
 	HasFailed func(mark string) bool
 	// Confirm asks the user a question before an undo is taken back that the user has not named. It can be nil.

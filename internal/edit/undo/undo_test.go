@@ -4,19 +4,19 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/objecthistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/fixture"
 )
 
 func TestNextStep(t *testing.T) {
-	type outcomes = []releases.Outcome
+	type outcomes = []objecthistory.Outcome
 	var (
-		restored = releases.Outcome{}
-		done     = releases.Outcome{WasDone: true}
-		left     = releases.Outcome{IsLeft: true}
-		pinned   = releases.Outcome{HasConflict: true}
-		newValue = releases.Outcome{HasNewValue: true}
-		broken   = releases.Outcome{AppChange: releases.AppChange{Obstacle: "it does not render"}}
+		restored = objecthistory.Outcome{}
+		done     = objecthistory.Outcome{WasDone: true}
+		left     = objecthistory.Outcome{IsLeft: true}
+		pinned   = objecthistory.Outcome{HasConflict: true}
+		newValue = objecthistory.Outcome{HasNewValue: true}
+		broken   = objecthistory.Outcome{AppChange: objecthistory.AppChange{Obstacle: "it does not render"}}
 
 		own        = files{reverted: make([]gitlog.RevertedFile, 1)}
 		onlyShared = files{shared: []string{"common.yaml"}}

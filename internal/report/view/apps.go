@@ -9,7 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/applist"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/valuehistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
@@ -115,7 +115,7 @@ func changeDate(a applist.App) string {
 	switch {
 	case a.Uncommitted:
 		return "uncommitted"
-	case a.LastChange == nil, a.LastChange.Cause == history.Unknown:
+	case a.LastChange == nil, a.LastChange.Cause == valuehistory.Unknown:
 		return "unknown"
 	}
 	return a.LastChange.Date.Local().Format(time.DateOnly)

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/gitlog"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/valuehistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
@@ -23,7 +23,7 @@ const maxReason, maxUndo = 240, 800
 const minuteLayout = "2006-01-02 15:04"
 
 // History lists the changes of an app, with a group for each commit. since is the value of --since, or "".
-func (v View) History(h *history.Report, since string) *report.Report {
+func (v View) History(h *valuehistory.Report, since string) *report.Report {
 	subject := phrase.Join(" of ", h.Path, h.App)
 	r := &report.Report{Summary: behindUpstream(h.Behind), Next: stepToPull(h.Behind)}
 	r.Verdict = fmt.Sprintf("%s: %s, newest first.", subject, finding.Count(len(h.Entries), "commit"))
@@ -32,7 +32,7 @@ func (v View) History(h *history.Report, since string) *report.Report {
 		r.Outcome = "The chart's own defaults are not in the history."
 	}
 	for _, entry := range h.Entries {
-		if entry.Unreadable != nil || entry.Cause == history.Unknown {
+		if entry.Unreadable != nil || entry.Cause == valuehistory.Unknown {
 			r.Outcome = "This history is incomplete. The entries below say where."
 		}
 		r.Groups = append(r.Groups, v.historyEntry(entry, v.Wide || h.Path != ""))
@@ -76,12 +76,12 @@ func inTheLast(since string) string {
 
 // historyEntry returns the group for one commit: its reasons, its changes and how to undo it. Long entries are shortened
 // unless listsAll is true.
-func (v View) historyEntry(e history.Entry, listsAll bool) report.Group {
+func (v View) historyEntry(e valuehistory.Entry, listsAll bool) report.Group {
 	g := report.Group{Title: commitTitle(e.Commit), Lines: v.reasons(e)}
 	changes := e.Changes
-	if e.Event == history.Added && !listsAll {
+	if e.Event == valuehistory.Added && !listsAll {
 		// A new app adds all its managed values, which would bury the other changes.
-		isManaged := func(c history.Change) bool { return cmp.Or(c.After, c.Before).Layer == origin.Managed }
+		isManaged := func(c valuehistory.Change) bool { return cmp.Or(c.After, c.Before).Layer == origin.Managed }
 		changes = slices.DeleteFunc(slices.Clone(changes), isManaged)
 	}
 	if !listsAll {
@@ -109,12 +109,12 @@ func (v View) historyEntry(e history.Entry, listsAll bool) report.Group {
 
 // changeLines returns the lines that show one change of a commit. That is usually one line. A long list gets a line for
 // each changed item.
-func (v View) changeLines(e history.Entry, c history.Change, listsAll bool) (lines []string) {
-	parts := []history.Change{c}
+func (v View) changeLines(e valuehistory.Entry, c valuehistory.Change, listsAll bool) (lines []string) {
+	parts := []valuehistory.Change{c}
 	if len(c.Items) > 0 && (isLongList(c.Before) || isLongList(c.After)) {
 		parts = nil
 		for _, item := range c.Items {
-			parts = append(parts, history.Change{Path: item.Path, Before: item.Before, After: item.After})
+			parts = append(parts, valuehistory.Change{Path: item.Path, Before: item.Before, After: item.After})
 		}
 	}
 	for _, part := range parts {
@@ -126,14 +126,14 @@ func (v View) changeLines(e history.Entry, c history.Change, listsAll bool) (lin
 	return v.first(lines, maxRows)
 }
 
-func isLongList(value *history.Value) bool {
+func isLongList(value *valuehistory.Value) bool {
 	items, _ := value.Value.([]any)
 	return isLong(items)
 }
 
-func commitTitle(c history.Commit) string {
+func commitTitle(c valuehistory.Commit) string {
 	date := cmp.Or(c.Arrived, c.Date).Local().Format(minuteLayout)
-	if c.Cause == history.Unknown {
+	if c.Cause == valuehistory.Unknown {
 		return date + " or earlier: this shallow clone starts at " + shortCommit(c.ID)
 	}
 	return fmt.Sprintf("%s, %s by %s (%s)", date, shortCommit(c.ID), c.Author, c.Cause)
@@ -142,7 +142,7 @@ func commitTitle(c history.Commit) string {
 func shortCommit(id string) string { return fmt.Sprintf("%.10s", id) }
 
 // reasons returns the lines that say why a commit was made, and what it did apart from changing values.
-func (v View) reasons(e history.Entry) []string {
+func (v View) reasons(e valuehistory.Entry) []string {
 	lines := []string{strings.TrimSuffix(e.Subject, " [ci skip]")}
 	lines = append(lines, strings.Split(v.pick(phrase.Cut(e.Body, maxReason), e.Body), "\n\n")...)
 	if e.Submitter != "" {
@@ -165,13 +165,13 @@ func (v View) reasons(e history.Entry) []string {
 		}
 	}
 	switch e.Event {
-	case history.Disabled:
+	case valuehistory.Disabled:
 		lines = append(lines, "The Application file was removed.")
-	case history.Enabled:
+	case valuehistory.Enabled:
 		lines = append(lines, "The Application file was added.")
-	case history.Removed:
+	case valuehistory.Removed:
 		lines = append(lines, "The value files were removed, and the overrides with them.")
-	case history.Returned:
+	case valuehistory.Returned:
 		lines = append(lines, "The app is back in git. Any change below was made while it was not.")
 	}
 	for _, problem := range e.Unreadable {
@@ -181,7 +181,7 @@ func (v View) reasons(e history.Entry) []string {
 }
 
 // oldAndNew shows a change of a value. Long values are cut to the part in which they differ.
-func (v View) oldAndNew(c history.Change) string {
+func (v View) oldAndNew(c valuehistory.Change) string {
 	if c.Before == nil || c.After == nil || v.Wide {
 		return v.valueOrUnset(c.Before) + " → " + v.valueOrUnset(c.After)
 	}
@@ -190,7 +190,7 @@ func (v View) oldAndNew(c history.Change) string {
 	return phrase.Cut(before, most) + " → " + phrase.Cut(after, most)
 }
 
-func (v View) valueOrUnset(value *history.Value) string {
+func (v View) valueOrUnset(value *valuehistory.Value) string {
 	if value == nil {
 		return orUnset("")
 	}
@@ -199,7 +199,7 @@ func (v View) valueOrUnset(value *history.Value) string {
 
 // changeNote returns the note after a change, such as "custom, by alice, superseded". It starts with the value's layer. It
 // names the console user only if the commit leaves that unclear.
-func changeNote(e history.Entry, c history.Change) string {
+func changeNote(e valuehistory.Entry, c valuehistory.Change) string {
 	notes := []string{string(cmp.Or(c.After, c.Before).Layer)}
 	if c.Before != nil && c.After != nil && c.Before.Layer != c.After.Layer {
 		notes[0] = "now " + notes[0]
@@ -217,7 +217,7 @@ func changeNote(e history.Entry, c history.Change) string {
 }
 
 // Blame lists values with their last changes.
-func (v View) Blame(b *history.Blame) *report.Report {
+func (v View) Blame(b *valuehistory.Blame) *report.Report {
 	table := report.Table("", "PATH", "VALUE", "BY", "DATE", "COMMIT").With(report.Key, report.Prose)
 	if v.Wide {
 		table.Header = append(table.Header, "CAUSE", "WAS", "SUBJECT")
@@ -229,7 +229,7 @@ func (v View) Blame(b *history.Blame) *report.Report {
 			table.Row(append([]string{item.Path, v.value(item.Value)}, v.lastChange(item)...)...)
 		}
 	}
-	counted := tally(leaves, "value", func(l history.BlamedLeaf) string { return string(l.Origin.Layer) })
+	counted := tally(leaves, "value", func(l valuehistory.BlamedLeaf) string { return string(l.Origin.Layer) })
 	r := newReport(b.App+": showing "+counted, nil, table)
 	r.Next = []finding.Advice{finding.Command("kubectl apl history", b.App, "--path", "KEY")}
 	return r
@@ -237,21 +237,21 @@ func (v View) Blame(b *history.Blame) *report.Report {
 
 // lastChange returns the cells of a Blame row that say who last changed a value, when, and in which commit. If no such
 // commit is known, it returns one cell that says why.
-func (v View) lastChange(l history.BlamedLeaf) []string {
+func (v View) lastChange(l valuehistory.BlamedLeaf) []string {
 	e := l.LastChange
 	switch {
 	case l.Uncommitted:
 		return []string{"(uncommitted)"}
 	case e == nil: // No commit sets the value, so it is a default of the chart.
 		return []string{"(chart)"}
-	case e.Cause == history.Unknown:
+	case e.Cause == valuehistory.Unknown:
 		return []string{"(shallow clone)"}
 	}
-	users := report.Distinct(e.Changes, func(c history.Change) string { return c.By })
+	users := report.Distinct(e.Changes, func(c valuehistory.Change) string { return c.By })
 	cells := []string{cmp.Or(v.list(users), e.Author), e.Date.Local().Format(time.DateOnly), fmt.Sprintf("%.7s", e.ID)}
 	if !v.Wide {
 		return cells
 	}
-	earlier := report.Distinct(e.Changes, func(c history.Change) string { return v.valueOrUnset(c.Before) })
+	earlier := report.Distinct(e.Changes, func(c valuehistory.Change) string { return v.valueOrUnset(c.Before) })
 	return append(cells, string(e.Cause), v.list(earlier), e.Subject)
 }

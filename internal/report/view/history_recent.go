@@ -1,14 +1,14 @@
 package view
 
 import (
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/objecthistory"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/valuehistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // RecentEntries shows the commits of all apps from an index on. The first commit comes with the first lines of the output.
-func (v View) RecentEntries(recent *releases.Recent, from int) *report.Report {
+func (v View) RecentEntries(recent *objecthistory.Recent, from int) *report.Report {
 	r := &report.Report{Continues: from > 0}
 	if !r.Continues {
 		r.Verdict = "The commits that changed any app, newest first."
@@ -20,7 +20,7 @@ func (v View) RecentEntries(recent *releases.Recent, from int) *report.Report {
 	return r
 }
 
-func (v View) recentEntry(e releases.RecentEntry) report.Group {
+func (v View) recentEntry(e objecthistory.RecentEntry) report.Group {
 	g := report.Group{Title: commitTitle(e.Commit), Lines: []string{e.Subject, "Apps: " + v.list(e.Apps)}}
 	prefixOf := func(app string) string {
 		if len(e.Apps) == 1 {
@@ -29,7 +29,7 @@ func (v View) recentEntry(e releases.RecentEntry) report.Group {
 		return app + ": "
 	}
 	for _, values := range e.Values {
-		for _, line := range v.historyEntry(history.Entry{Commit: e.Commit, Chart: values.Chart, Changes: values.Changes}, v.Wide).Items {
+		for _, line := range v.historyEntry(valuehistory.Entry{Commit: e.Commit, Chart: values.Chart, Changes: values.Changes}, v.Wide).Items {
 			g.Items = append(g.Items, prefixOf(values.App)+line)
 		}
 	}
@@ -43,7 +43,7 @@ func (v View) recentEntry(e releases.RecentEntry) report.Group {
 }
 
 // EndOfRecent returns what follows the commits of all apps. since is the value of --since, or "".
-func (v View) EndOfRecent(recent *releases.Recent, limit int, since string) *report.Report {
+func (v View) EndOfRecent(recent *objecthistory.Recent, limit int, since string) *report.Report {
 	r := &report.Report{Continues: len(recent.Entries) > 0, Next: stepToPull(recent.Behind)}
 	r.Add(precedingChange(recent.Preceding))
 	switch {

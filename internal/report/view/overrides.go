@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/valuehistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
@@ -42,7 +42,7 @@ func (v View) OverrideTable(list *appedit.OverrideList) report.Group {
 	table := report.Table("", "APP", "KEY", "VALUE", "STATE", "BY", "REASON").With(report.Heading, report.Heading, report.Prose, report.Name, report.Name, report.Prose)
 	for _, o := range list.Items {
 		author, reason := "-", "-"
-		if c := o.LastChange; c != nil && c.Cause != history.Unknown {
+		if c := o.LastChange; c != nil && c.Cause != valuehistory.Unknown {
 			author = cmp.Or(c.Submitter, c.Author)
 			reason = reasonOf(*c, o.App)
 		}
@@ -57,7 +57,7 @@ func (v View) OverrideTable(list *appedit.OverrideList) report.Group {
 
 // reasonOf returns the reason for a commit. For a commit of the values command, that is the text that the user gave
 // with -m. For any other commit, it is the subject.
-func reasonOf(c history.Commit, app string) string {
+func reasonOf(c valuehistory.Commit, app string) string {
 	subject := strings.TrimSuffix(c.Subject, " [ci skip]")
 	// The values command writes the subject "... of APP: REASON", or "... of APP" with the reason as the first paragraph.
 	if _, reason, found := strings.Cut(subject, " of "+app+": "); found {

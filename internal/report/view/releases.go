@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/history"
-	"github.com/kubectl-apl/kubectl-apl/internal/edit/releases"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/objecthistory"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/valuehistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
@@ -18,7 +18,7 @@ import (
 )
 
 // LatestRelease shows the entry that a history has got last. The first entry comes with the first lines of the output.
-func (v View) LatestRelease(h *releases.History) *report.Report {
+func (v View) LatestRelease(h *objecthistory.History) *report.Report {
 	entry := h.Entries[len(h.Entries)-1]
 	r := &report.Report{Continues: len(h.Entries) > 1}
 	if !r.Continues {
@@ -26,7 +26,7 @@ func (v View) LatestRelease(h *releases.History) *report.Report {
 		r.Summary = behindUpstream(h.Behind)
 	}
 	g := report.Group{Title: commitTitle(entry.Commit), Items: v.effectLines("", entry.Effect)}
-	if entry.Cause != history.Unknown {
+	if entry.Cause != valuehistory.Unknown {
 		g.Line("%s", entry.Subject)
 	}
 	r.Add(g)
@@ -34,7 +34,7 @@ func (v View) LatestRelease(h *releases.History) *report.Report {
 }
 
 // effectLines returns a line for each change of an effect, after a prefix. Without -o wide, it folds a long list.
-func (v View) effectLines(prefix string, e releases.Effect) (lines []string) {
+func (v View) effectLines(prefix string, e objecthistory.Effect) (lines []string) {
 	if e.Problem != "" {
 		lines = append(lines, "Not compared: "+e.Problem)
 	}
@@ -54,9 +54,9 @@ func (v View) effectLines(prefix string, e releases.Effect) (lines []string) {
 	for _, same := range inManyObjects(v, e.Images, imageChange) {
 		lines = append(lines, withCount(same[0].Object, len(same))+" "+same[0].Container+": "+imageChange(same[0]))
 	}
-	others := group.Where(e.Objects, func(o releases.Object) bool { return !isShown[o.Object] })
-	for _, same := range group.By(others, func(o releases.Object) manifest.Change { return o.Change }) {
-		names := report.Distinct(same, func(o releases.Object) string { return o.Object })
+	others := group.Where(e.Objects, func(o objecthistory.Object) bool { return !isShown[o.Object] })
+	for _, same := range group.By(others, func(o objecthistory.Object) manifest.Change { return o.Change }) {
+		names := report.Distinct(same, func(o objecthistory.Object) string { return o.Object })
 		lines = append(lines, string(same[0].Change)+": "+v.list(names))
 	}
 	for _, same := range inManyObjects(v, e.Fields, fieldWithoutObject) {
@@ -88,7 +88,7 @@ func inManyObjects[T any](v View, changes []T, key func(T) string) (groups [][]T
 	return groups
 }
 
-func fieldWithoutObject(f releases.Field) string {
+func fieldWithoutObject(f objecthistory.Field) string {
 	f.Object, f.Path = "", generalPath(f.Path)
 	return phrase.JSON(f)
 }
@@ -102,7 +102,7 @@ func withCount(object string, count int) string {
 }
 
 // changedFieldLines shows a field with its old and its new value, or each changed line of a text.
-func (v View) changedFieldLines(object string, f releases.Field) (lines []string) {
+func (v View) changedFieldLines(object string, f objecthistory.Field) (lines []string) {
 	name := object + " " + v.comparedPath(f.Path) + ": "
 	for _, line := range f.Lines {
 		lines = append(lines, name+v.pick(phrase.Cut(line, maxReason), line))
@@ -110,18 +110,18 @@ func (v View) changedFieldLines(object string, f releases.Field) (lines []string
 	if f.Lines != nil {
 		return lines
 	}
-	var change history.Change
+	var change valuehistory.Change
 	if f.Before != nil {
-		change.Before = &history.Value{Value: f.Before}
+		change.Before = &valuehistory.Value{Value: f.Before}
 	}
 	if f.After != nil {
-		change.After = &history.Value{Value: f.After}
+		change.After = &valuehistory.Value{Value: f.After}
 	}
 	return []string{name + v.oldAndNew(change)}
 }
 
 // imageChange describes the change of an image, as in "shop:1.2 -> 1.3". It repeats the name only if that changes.
-func imageChange(image releases.Image) string {
+func imageChange(image objecthistory.Image) string {
 	before, _ := workload.ParseImage(image.Before)
 	after, _ := workload.ParseImage(image.After)
 	switch {
@@ -136,7 +136,7 @@ func imageChange(image releases.Image) string {
 }
 
 // EndOfReleases returns what follows the entries of a history that was read with a limit. since is the value of --since, or "".
-func (v View) EndOfReleases(h *releases.History, limit int, since string) *report.Report {
+func (v View) EndOfReleases(h *objecthistory.History, limit int, since string) *report.Report {
 	within := inTheLast(since)
 	r := &report.Report{Continues: len(h.Entries) > 0}
 	r.Add(precedingChange(h.Preceding))

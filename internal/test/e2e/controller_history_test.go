@@ -9,7 +9,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	apphistory "github.com/kubectl-apl/kubectl-apl/internal/edit/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/valuehistory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -48,7 +48,7 @@ func (u *unattended) tellHistory() {
 // lastChangesAre checks the cause and the user of the last change of some of the wiki's keys.
 func (u *unattended) lastChangesAre(want map[string]string) {
 	u.t.Helper()
-	var report apphistory.Report
+	var report valuehistory.Report
 	u.check(json.Unmarshal([]byte(u.run("kubectl-apl history wiki --repo values -o json")), &report))
 	got := map[string]string{}
 	for _, entry := range slices.Backward(report.Entries) {
