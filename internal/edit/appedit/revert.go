@@ -66,14 +66,16 @@ func (r Repo) revertedApps(ctx context.Context, request EditRequest) (results []
 	settings.Helm = r.Helm
 	rules := NewRules(settings, r.Schemas, &cause.Repo{Cluster: r.Cluster})
 	for _, name := range revert.Apps {
-		a := App{Name: name, Cluster: r.Cluster, Rules: rules, Argo: r.argoAppNamed(name)}
+		after := App{Name: name, Cluster: r.Cluster, Rules: rules} // Only the edit of a search loads the app as it is going to be.
+		a := after
+		a.Argo = r.argoAppNamed(name)
 		report := &origin.Report{APIVersion: finding.APIVersion, Kind: origin.Kind, App: name, Values: []origin.Leaf{}, Change: &origin.Change{Lines: []origin.Line{}}}
 		inputs := append([]string{}, revert.Files...)
 		if a.Argo != nil {
 			inputs = append(inputs, a.Argo.Inputs()...)
 		}
 		results = append(results, &EditResult{
-			Report: report, Changes: len(revert.Files) > 0, After: a, Hidden: Hider{detector: a.Detector},
+			Report: report, Changes: len(revert.Files) > 0, After: after, Hidden: Hider{detector: a.Detector},
 			Reverted: []RevertedFile{}, before: a, files: appFiles{inputs: inputs}, isRevert: true,
 		})
 	}

@@ -81,7 +81,7 @@ func (r *Repo) diff(ctx context.Context, from, to string) (files []RevertedFile,
 	if err != nil {
 		return nil, err
 	}
-	for record := range slices.Chunk(records, 2) { // :MODE MODE ID ID STATUS, and then the path
+	for record := range slices.Chunk(records, 2) { // Two modes, two IDs and a status come before the path.
 		words := strings.Fields(strings.TrimPrefix(record[0], ":"))
 		changed := ChangedFile{Path: record[1], Before: blobOrNone(words[2]), After: blobOrNone(words[3])}
 		files = append(files, RevertedFile{ChangedFile: changed, modeBefore: words[0], modeAfter: words[1]})
