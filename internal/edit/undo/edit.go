@@ -27,20 +27,30 @@ func (e editor) edit(ctx context.Context) (err error) {
 	if err := e.checkUnfinished(ctx); err != nil {
 		return err
 	}
-	if overrides := e.change.overrides; overrides != nil && len(overrides.Conflicts) > 0 {
-		first := overrides.Conflicts[0]
-		return e.refuseConflict(ctx, conflict{
-			MissedField: appedit.MissedField{App: first.App.String(), Field: first.Key}, commit: first.Commit, isOfPlatform: first.IsOfPlatform,
-		})
+	var conflicts []valuehistory.Conflict
+	if e.change.overrides != nil {
+		conflicts = e.change.overrides.Conflicts
+	}
+	if i := slices.IndexFunc(conflicts, func(c valuehistory.Conflict) bool { return c.Commit != "" && !c.IsOfPlatform }); i >= 0 {
+		missed := appedit.MissedField{App: conflicts[i].App.String(), Field: conflicts[i].Key}
+		return e.refuseConflict(ctx, conflict{MissedField: missed, commit: conflicts[i].Commit})
 	}
 	switch {
 	case e.change.objects == nil:
 		e.Edits, err = appedit.EditEach(ctx, e.repo, e.editsOfOverrides(), e.Request)
-		return err
 	case e.DoneBy != "":
-		return e.revert(ctx, appedit.Revert{})
+		err = e.revert(ctx, appedit.Revert{})
+	default:
+		err = e.editObjects(ctx)
 	}
-	return e.editObjects(ctx)
+	if err != nil {
+		return err
+	}
+	for _, c := range conflicts { // No undo takes back a commit of the platform first, so the user is asked instead.
+		message := "this also undoes a later change of " + c.Key + " of " + c.App.String()
+		e.Warn(finding.Finding{Rule: RuleOverwrites, Severity: finding.Warning, Message: message})
+	}
+	return nil
 }
 
 // checkUnfinished refuses to push the commit of an earlier run, if a rebase has put a newer change below it.
@@ -75,9 +85,8 @@ func (e editor) editsOfOverrides() (edits []appedit.AppEdit) {
 // conflict is a field, a key or a file that a later commit has changed again. Its MissedField has no reason yet.
 type conflict struct {
 	appedit.MissedField
-	// commit is "" if it is not known. isOfPlatform is true if App Platform has made it, so that no undo takes it back.
-	commit       string
-	isOfPlatform bool
+	// commit is "" if it is not known.
+	commit string
 }
 
 // refuseConflict is what every kind of repository does at a later change: it writes nothing, and names that commit.
@@ -89,7 +98,7 @@ func (e editor) refuseConflict(ctx context.Context, c conflict) error {
 	}
 	c.Reason = by + " has changed it again [" + RuleOverwrites + "]"
 	next := "see what it takes to undo the later commit first: " + e.change.command(c.commit)
-	if c.commit == "" || c.isOfPlatform {
+	if c.commit == "" {
 		next = "see the later change, and the earlier value: " + finding.Command("kubectl apl history", c.App)
 	}
 	if err := e.refuse(ctx, c.MissedField, next); err != nil {

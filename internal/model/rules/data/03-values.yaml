@@ -251,10 +251,10 @@ rules:
     kubectl apl render wiki > objects.yaml
 
 - id: undo-overwrites
-  severity: error
+  severity: warning
   class: harm
   meaning: an undo would also take back a later change
-  cause: A later commit has changed a value or a line that the undo takes back, so that change would be lost too. `undo` writes nothing, also with `--yes`.
+  cause: A later commit has changed a value or a line that the undo takes back, so that change would be lost too. If a person has made that commit, `undo` writes nothing, also with `--yes`. It only asks if the commit is an update of App Platform.
   fix: Take the later commit back first. Or set the value that you mean, with `kubectl apl values APP --set` or `kubectl apl set`.
   example: |-
     kubectl apl history wiki
