@@ -13,7 +13,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/output"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/runner"
 )
@@ -68,18 +67,6 @@ func findApps(ctx context.Context, repo *source.Repo, request Request, workers *
 		found.Map.UseLongNames(found.Pairs)
 	}
 	return found
-}
-
-// Preview compares a commit with its parent, with the options with which the apps were found.
-func (a *Apps) Preview(ctx context.Context, parent, commit string) (*result.Report, error) {
-	sides, err := source.OpenRebased(ctx, a.repo.Options(), parent, commit)
-	if err != nil {
-		return nil, err
-	}
-	defer sides.Close()
-	request := a.request
-	request.Workers = a.Workers
-	return Run(ctx, sides, request)
 }
 
 // Close ends the processes that run Kustomize and Jsonnet, unless they came with the request.

@@ -45,8 +45,8 @@ type valuesOptions struct {
 	pinningFlags []string
 	// caution stands before the verdict of an edit.
 	caution string
-	// mark and identity are the Mark and the Command of the edit.
-	mark, identity string
+	// identity is the Command of the edit.
+	identity string
 
 	// prepared is the request of an edit that another package has made, or nil. It takes the place of editRequest after a rebase.
 	prepared *appedit.EditRequest

@@ -47,7 +47,6 @@ func (o *valuesOptions) editRequest() appedit.EditRequest {
 	// Manifests adds the diff of each changed object, which -o wide shows.
 	request := appedit.EditRequest{Write: o.Write(), Reason: o.message, Manifests: o.View().Wide}
 	request.Helm = o.Helm
-	request.Mark = o.mark        // an extra last line for the commit message
 	request.Command = o.identity // lets a later run recognize that it repeats this edit
 	request.AllowImmutable = o.allowImmutable
 	request.Write.Registries = o.charts.Registries(o.Push)

@@ -150,7 +150,6 @@ func (e *Edits) compare(ctx context.Context, repo Repo, request EditRequest, bas
 	}
 	options, known := repo.preview(ctx, repo, e.Apps, base != "")
 	known.Manifests = request.Manifests
-	known.Registries = request.Write.Registries
 	known.KeysChecked = true
 	if base != "" { // The edit has searched only its own values for secrets.
 		known.SecretChecks = e.Apps[0].After.Checks
@@ -162,6 +161,13 @@ func (e *Edits) compare(ctx context.Context, repo Repo, request EditRequest, bas
 		return nil, err
 	}
 	defer sides.Close()
+	return e.show(ctx, repo, request, sides, options, known)
+}
+
+// show previews the sides of an edit, which were opened with some options. Before a push, it keeps what it has shown, so that a
+// rebased commit can be compared with it.
+func (e *Edits) show(ctx context.Context, repo Repo, request EditRequest, sides *source.Repo, options source.Options, known preview.Request) (*result.Report, error) {
+	known.Registries = request.Write.Registries
 	report, err := touchedApps(ctx, sides, known)
 	if err != nil {
 		return nil, err

@@ -32,16 +32,9 @@ func (e *Edits) effectOf(ctx context.Context, repo Repo, request EditRequest, ba
 		return nil, err
 	}
 	defer sides.Close()
-	report, err := touchedApps(ctx, sides, known)
+	report, err := e.show(ctx, repo, request, sides, options, known)
 	if err != nil {
 		return nil, err
-	}
-	e.setCopiesOfParentsAside(report)
-	if request.Write.Push {
-		e.Override.shown = newShownEffect(report, options, known)
-		e.Override.shown.request.Workers = nil // The repo may be closed before the push.
-		e.Override.shown.repo = repo
-		e.Override.shown.asked = request.Asked
 	}
 	requireSignature(repo, request.Write, report)
 	return report, nil
@@ -196,8 +189,8 @@ func (e *Edits) sharedFiles(effect *result.Report, files []string) []string {
 		return o.Change != "" && !isNamedApplication && !e.isEditedApplication(o)
 	}
 	others := group.Where(effect.Apps, func(entry result.App) bool {
-		isUnknown := entry.Reason != "" && !entry.IsBystander && !entry.IsFile() && entry.Cause != result.CauseGenerator
-		isAffected := isUnknown || entry.Result == result.Failed && !entry.FailsInBase || slices.ContainsFunc(entry.Objects, isOfOtherApp)
+		isUnknown := entry.Reason != "" && entry.Reach == result.Reached && !entry.IsFile() && entry.Cause != result.CauseGenerator
+		isAffected := isUnknown || entry.StartsToFail() || slices.ContainsFunc(entry.Objects, isOfOtherApp)
 		return isAffected && !slices.Contains(named, entry.Name)
 	})
 	if len(others) == 0 {

@@ -89,7 +89,6 @@ func plan(apps []*appChange, base valuesedit.Request) (each []appedit.AppEdit) {
 	for _, a := range apps {
 		request := base
 		request.Add(a.edits...)
-		request.Unset = slices.Concat(base.Unset, a.unset)
 		each = append(each, appedit.AppEdit{Loaded: &a.App, Request: request, Files: a.files})
 	}
 	return each
@@ -266,9 +265,6 @@ func describeChange(apps []*appChange, edits *appedit.Edits, missed []appedit.Mi
 func (a *appChange) commands(edited *appedit.EditResult) []finding.Advice {
 	var flags, followFlags []string
 	var inEditor []finding.Advice
-	for _, key := range a.unset {
-		flags = append(flags, "--unset "+finding.ShellQuote(key.Name()))
-	}
 	for _, edit := range a.edits {
 		// Flag is the edit as a command-line flag, or "" if no flag can express it.
 		if edit.Flag() == "" {

@@ -16,7 +16,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // appChange is the result of the search in one app.
@@ -25,8 +24,6 @@ type appChange struct {
 	// reached holds the objects that get their wanted fields from the edits.
 	reached []wantedObject
 	edits   []valuesedit.ItemEdit
-	// unset holds the keys that leave the app's files, beside those edits.
-	unset []values.Path
 	// files takes the place of edits for an app without a chart, and for a template.
 	files   appedit.FileEdit
 	outcome appedit.ObjectChange

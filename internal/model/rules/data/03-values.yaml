@@ -244,9 +244,9 @@ rules:
 - id: apply-overwrites
   severity: warning
   class: harm
-  meaning: a file takes back a recent commit
-  cause: An object of `apply -f` gives a field the value that it had before a recent commit. Mostly, the file was rendered before that commit.
-  fix: Render the app again, and make your change in that output. If you mean to go back, confirm.
+  meaning: a file is not from the app's current render
+  cause: An object of `apply -f` has another digest than the app's object, has none, or comes from the render of another app. Applying it can revert a later change.
+  fix: Render the app again, and make your change in that output. Keep its comments. If you mean to overwrite the object, confirm.
   example: |-
     kubectl apl render wiki > objects.yaml
 
