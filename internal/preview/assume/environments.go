@@ -131,5 +131,23 @@ func (r guesser) withValueFiles(ctx context.Context, chart *guess, mayBeItsFile 
 	}
 	r.placeRoots(guesses, cmp.Or(r.ArgoNamespace, argocd.Namespace))
 	loadGuesses(ctx, guesses)
-	return slices.DeleteFunc(guesses, func(g *guess) bool { return len(g.before.Children)+len(g.after.Children) == 0 })
+	return withoutInstalled(group.Where(guesses, func(g *guess) bool { return len(g.before.Children)+len(g.after.Children) > 0 }))
+}
+
+// withoutInstalled drops each environment whose value file is read by an app of another one, as when a chart installs itself once for
+// each stage. Of two that install each other, one stays.
+func withoutInstalled(environments []*guess) []*guess {
+	installed := map[*guess]changeset.Paths{}
+	for _, g := range environments {
+		installed[g] = readBy(graph.WithOwned(slices.Concat(g.before.Children, g.after.Children)...)...)
+	}
+	return slices.DeleteFunc(environments, func(g *guess) bool {
+		for other, files := range installed {
+			if other != g && files[g.after.Name] {
+				delete(installed, g)
+				return true
+			}
+		}
+		return false
+	})
 }

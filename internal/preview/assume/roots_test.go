@@ -155,6 +155,12 @@ func TestRootChartsByEnvironment(t *testing.T) {
 			base: join(shop, chart("stages", "", app("web", `path: shop, helm: {ignoreMissingValueFiles: true, valueFiles: ["a-{{ .Values.zone }}.yaml"]}`))),
 			want: []guess{{"the chart stages with its default values", "web in shop", "web in shop"}},
 		},
+		"an environment that another one installs is no root": {
+			base: join(chart("stages", "", "{{ if .Values.stage }}\n"+template+"{{ else if .Values.all }}\n"+
+				app("dev", "path: stages, helm: {valueFiles: [values-dev.yaml]}")+"{{ end }}"),
+				shop, files{"stages/values-dev.yaml": "stage: dev", "stages/values-all.yaml": "all: true"}),
+			want: []guess{{each, "dev in shop", "dev in shop"}},
+		},
 		"the value files can lie outside the chart, if it reads all their keys": {
 			base: join(stages, files{"stages/values-dev.yaml": removed, "envs/dev/apps.yaml": "stage: dev", "envs/prod/shop.yaml": "{stage: prod, size: 1}"}),
 			want: []guess{dev},
