@@ -86,7 +86,7 @@ func (o *valuesOptions) stepsToNameFile(edits *appedit.Edits) (steps []finding.A
 		return []finding.Advice{finding.Prose("edit " + unplaced[0].App + " apart from the other apps, since no one file takes all their edits")}
 	}
 	if len(places) == 0 && len(unplaced) > 0 {
-		return stepsToEditOwner(unplaced[0].NoPlace.Places)
+		return stepsToEditByHand(unplaced[0].NoPlace.Places)
 	}
 	for _, place := range places {
 		purpose := "if no app outside git reads the file"
@@ -107,9 +107,9 @@ func (o *valuesOptions) stepsToNameFile(edits *appedit.Edits) (steps []finding.A
 	return steps
 }
 
-// stepsToEditOwner returns the advice for an edit that only an ApplicationSet or a parent chart could take, or else nil.
-func stepsToEditOwner(places []argoapps.Place) []finding.Advice {
-	i := slices.IndexFunc(places, argoapps.Place.IsOfOwner)
+// stepsToEditByHand returns the advice for an edit that only an ApplicationSet, a parent chart or an override file could take, or else nil.
+func stepsToEditByHand(places []argoapps.Place) []finding.Advice {
+	i := slices.IndexFunc(places, func(place argoapps.Place) bool { return place.IsOfOwner() || place.IsOverrideFile() })
 	if i < 0 {
 		return nil
 	}

@@ -67,7 +67,7 @@ func (c *Command) errBareDiff(ctx context.Context) error {
 	next := "see what your uncommitted changes do with " + diff.With("--base", "HEAD")
 	git := gitcmd.FindReader(cmp.Or(c.Repo.Dir, "."))
 	for _, branch := range []string{"origin/HEAD", "origin/main", "origin/master"} {
-		if name, err := git.Line(ctx, "rev-parse", "--verify", "--quiet", "--abbrev-ref", branch); err == nil {
+		if name, err := git.Line(ctx, "rev-parse", "--verify", "--quiet", "--abbrev-ref", branch); err == nil && name != "" {
 			next += ", or what your branch does with " + diff.With("--base", name)
 			break
 		}

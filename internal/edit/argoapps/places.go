@@ -108,6 +108,9 @@ func (p Place) CanBeNamed() bool { return p.Obstacle == "" || p.IsMissing() || p
 // IsOfOwner reports whether the place is in the template or among the values of the app's ApplicationSet or parent chart.
 func (p Place) IsOfOwner() bool { return p.isTemplate || p.kind == generatorValue }
 
+// IsOverrideFile reports whether the place is in a file such as .argocd-source.yaml, which no edit writes.
+func (p Place) IsOverrideFile() bool { return p.Obstacle == isOverrideFile }
+
 // IsMissing reports whether the place is a file that does not exist, and that --file can create.
 func (p Place) IsMissing() bool { return p.Obstacle == isMissing }
 

@@ -118,6 +118,10 @@ func (t transition) imagesBefore(ctx context.Context, h *History) finding.Advice
 	if !renders || slices.ContainsFunc(fieldsOf(change), isOtherField) {
 		return ""
 	}
+	hasOverrideFile := func(in *graph.Input) bool { return len(in.Overrides) > 0 }
+	if slices.ContainsFunc(t.later.rendered.AllInputs(), hasOverrideFile) { // set image does not write the file of Image Updater.
+		return ""
+	}
 	was, _ := t.earlier.containers(ctx) // Both sides render.
 	is, _ := t.later.containers(ctx)
 	pairs := promotion.PairsWithPast(promotion.App{Name: h.App, Containers: is}, promotion.App{Name: h.App, Containers: was})
