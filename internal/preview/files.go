@@ -73,7 +73,8 @@ func unrenderedGuesses(failed map[string]error) (entries []result.App) {
 // real Application is unknown. That such a chart may have the Application is no further warning.
 func excuseRootCharts(apps *graph.Graph, report *result.Report, pairs []*graph.Pair) {
 	isRootChart := func(a result.App) bool {
-		return a.Reach == result.MayBeReached && a.Application == "" && (a.Reason == "" || a.IsFile())
+		isAssumedChart := a.Application == "" && (a.Reason == "" || a.IsFile())
+		return isAssumedChart && a.Reach == result.MayBeReached
 	}
 	others := result.Report{Apps: slices.DeleteFunc(slices.Clone(report.Apps), isRootChart)}
 	if len(others.Apps) == len(report.Apps) || !others.Incomplete() {

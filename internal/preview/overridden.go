@@ -88,9 +88,6 @@ func readersOf(pairs []*graph.Pair, descriptions []*description) (readers []read
 // mayChange reports whether the app changes, or was not compared.
 func (r reader) mayChange() bool { return r.described == nil || r.described.Result != result.Same }
 
-// reads reports whether rendering the app uses a file.
-func (r reader) reads(file string) bool { return len(r.pair.UsedAmong([]string{file})) > 0 }
-
 // shares reports whether the app gets the edited place of another app too. The Applications that one template makes share the
 // values in it, and their owner only passes those on.
 func (r reader) shares(edit rendered.Overridden, other *graph.Node) bool {
@@ -98,7 +95,7 @@ func (r reader) shares(edit rendered.Overridden, other *graph.Node) bool {
 	if isInApplication {
 		return r.pair.After.File == other.File && r.pair.After.Line == other.Line
 	}
-	return r.reads(edit.Edited.File)
+	return r.pair.Uses(edit.Edited.File)
 }
 
 // overrides reports whether the same edit does not reach this app either.

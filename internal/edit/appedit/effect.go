@@ -58,7 +58,7 @@ func (e *Edits) checkCommitted(ctx context.Context, repo Repo, tree move.WorkTre
 			return err
 		}
 	}
-	files = slices.DeleteFunc(files, e.writesFile)
+	files = slices.DeleteFunc(files, e.Writes)
 	settings, err := move.ReadConfig(tree.Repo)
 	if err != nil {
 		return err
@@ -77,12 +77,13 @@ func (e *Edits) CheckUnmodified(repo Repo) error {
 	}
 	isSkipped := func(file string) bool {
 		_, isInHead, _ := repo.Head.HeadFile(file) // The commit reports an error.
-		return !isInHead || e.writesFile(file)
+		return !isInHead || e.Writes(file)
 	}
 	return move.WorkTree{Repo: repo.Head}.CheckCommitted(slices.DeleteFunc(e.Uncommitted(), isSkipped))
 }
 
-func (e *Edits) writesFile(file string) bool {
+// Writes reports whether the edit changes a file.
+func (e *Edits) Writes(file string) bool {
 	return slices.ContainsFunc(e.Apps, func(edited *EditResult) bool { return slices.Contains(pathsOf(edited.files.written()), file) })
 }
 

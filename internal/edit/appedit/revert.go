@@ -192,6 +192,3 @@ func (r Repo) ReadersAmong(file string, apps []string) Readers {
 	}
 	return readers
 }
-
-// Writes reports whether the edit changes a file.
-func (e *Edits) Writes(path string) bool { return e.writesFile(path) }

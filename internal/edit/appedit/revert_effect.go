@@ -189,7 +189,8 @@ func (e *Edits) sharedFiles(effect *result.Report, files []string) []string {
 		return o.Change != "" && !isNamedApplication && !e.isEditedApplication(o)
 	}
 	others := group.Where(effect.Apps, func(entry result.App) bool {
-		isUnknown := entry.Reason != "" && entry.Reach == result.Reached && !entry.IsFile() && entry.Cause != result.CauseGenerator
+		isApp := !entry.IsFile() && entry.Cause != result.CauseGenerator
+		isUnknown := isApp && entry.Reason != "" && entry.Reach == result.Reached
 		isAffected := isUnknown || entry.StartsToFail() || slices.ContainsFunc(entry.Objects, isOfOtherApp)
 		return isAffected && !slices.Contains(named, entry.Name)
 	})

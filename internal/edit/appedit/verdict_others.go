@@ -18,7 +18,8 @@ func (e *Edits) refuseOthers(ctx context.Context, repo Repo, request EditRequest
 	first := slices.IndexFunc(e.Apps, func(edited *EditResult) bool {
 		return edited.Changes && !edited.isOfPlatform() && edited.isRevert == onlyReverts
 	})
-	if repo.File != "" || first < 0 || (onlyReverts && !revert.KeepsOthers) {
+	mayChangeOthers := repo.File != "" || (onlyReverts && !revert.KeepsOthers)
+	if mayChangeOthers || first < 0 {
 		return nil
 	}
 	effect := e.Effect

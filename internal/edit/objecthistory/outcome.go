@@ -61,7 +61,8 @@ func (a AppChange) outcome(ctx context.Context, today, reverted *version) Outcom
 	now, errNow := today.objects(ctx)
 	after, errAfter := reverted.objects(ctx)
 	isGone := !today.exists() && a.transition.earlier.exists() && a.transition.later.exists() // It can have another name now.
-	isComparable := renders && errNow == nil && errAfter == nil && !isGone
+	allRender := renders && errNow == nil && errAfter == nil
+	isComparable := allRender && !isGone
 	if isComparable {
 		o = change.outcome(now, after)
 	}
@@ -236,7 +237,8 @@ func (u *Undo) MovingImage(ctx context.Context) string {
 		}
 		for _, f := range fieldsOf(change) {
 			text, isText := f.Before.(string)
-			if image, _ := workload.ParseImage(text); isText && f.isImage() && promotion.CanMove(image) && !treediff.IsAbsent(f.After) {
+			isReplacedImage := isText && f.isImage() && !treediff.IsAbsent(f.After)
+			if image, _ := workload.ParseImage(text); isReplacedImage && promotion.CanMove(image) {
 				return secretsOf(ctx, u.request.Detector, a.transition.earlier).hideInName(text)
 			}
 		}

@@ -120,8 +120,11 @@ func (u *Undo) Names() (names []string) {
 
 // Merges reports whether the commit has merged another one, which can be "".
 func (u *Undo) Merges(ctx context.Context, commit string) bool {
+	if commit == "" || !u.Step.IsMerge() {
+		return false
+	}
 	clone := u.request.Clone
-	return commit != "" && u.Step.IsMerge() && clone.Contains(ctx, u.Step.ID, commit) && !clone.Contains(ctx, u.Step.Parent(), commit)
+	return clone.Contains(ctx, u.Step.ID, commit) && !clone.Contains(ctx, u.Step.Parent(), commit)
 }
 
 // changeOfSource says how the later version differs from the earlier one in what no key sets, or returns "".

@@ -53,7 +53,8 @@ func mayTakeObjects(name string, value any) bool {
 	isObject := func(item any) bool {
 		return kubefields.NestedString(item, "apiVersion") != "" && kubefields.NestedMap(item, "metadata") != nil
 	}
-	return furtherObjectsKey.MatchString(name) || (isList && rawObjectsKey.MatchString(name)) || slices.ContainsFunc(items, isObject)
+	isNamedForObjects := furtherObjectsKey.MatchString(name) || (isList && rawObjectsKey.MatchString(name))
+	return isNamedForObjects || slices.ContainsFunc(items, isObject)
 }
 
 // needsEntryError means that a chart takes no whole object, but makes one of that kind for each entry of some keys.

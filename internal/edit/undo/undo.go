@@ -91,7 +91,8 @@ func Prepare(ctx context.Context, request Request) (*Result, error) {
 	if request.Commit == "" {
 		c.whyNotMeant = request.whyNotLast(c.commit().ID)
 	}
-	asksFirst := c.overrides != nil && c.overrides.BringsBack != "" && request.Commit == "" && request.Confirm != nil
+	revertsAnUndo := c.overrides != nil && c.overrides.BringsBack != ""
+	asksFirst := revertsAnUndo && request.Commit == "" && request.Confirm != nil
 	if asksFirst {
 		if err := request.Confirm(ctx, "The last change was an undo. Bring back the change of "+c.overrides.BringsBack+"? [y/N]"); err != nil {
 			return nil, fmt.Errorf("%w; nothing was written", err)

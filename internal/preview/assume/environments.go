@@ -139,7 +139,7 @@ func (r guesser) withValueFiles(ctx context.Context, chart *guess, mayBeItsFile 
 func withoutInstalled(environments []*guess) []*guess {
 	installed := map[*guess]changeset.Paths{}
 	for _, g := range environments {
-		installed[g] = readBy(graph.WithOwned(slices.Concat(g.before.Children, g.after.Children)...)...)
+		installed[g] = g.readByOwned()
 	}
 	return slices.DeleteFunc(environments, func(g *guess) bool {
 		for other, files := range installed {

@@ -304,12 +304,17 @@ func readBy(nodes ...*graph.Node) changeset.Paths {
 	return read
 }
 
+// readByOwned returns what the apps that the guess owns have read, on either side.
+func (g *guess) readByOwned() changeset.Paths {
+	return readBy(graph.WithOwned(slices.Concat(g.before.Children, g.after.Children)...)...)
+}
+
 // withoutOwned drops each guess whose files are all read by the apps that another guess declares.
 func withoutOwned(guesses []*guess) []*guess {
 	owned := map[*guess]changeset.Paths{}
 	owners := group.Where(guesses, func(g *guess) bool { return len(g.before.Children)+len(g.after.Children) > 0 })
 	for _, g := range owners {
-		owned[g] = readBy(graph.WithOwned(slices.Concat(g.before.Children, g.after.Children)...)...)
+		owned[g] = g.readByOwned()
 	}
 	var kept []*guess
 	for _, g := range guesses {

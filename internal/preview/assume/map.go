@@ -86,7 +86,8 @@ func IsKnownApp(p *graph.Pair) bool {
 // have the actions of a template where YAML allows none.
 func (m *Map) Unparsed() (files []*graph.Node) {
 	for _, p := range m.Known {
-		if p.Owner == nil && p.IsCurrent() && p.After.HasBareAction() && !m.Ignores(p.After.File) {
+		isCurrentRoot := p.Owner == nil && p.IsCurrent()
+		if isCurrentRoot && p.After.HasBareAction() && !m.Ignores(p.After.File) {
 			files = append(files, p.After)
 		}
 	}

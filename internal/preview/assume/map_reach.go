@@ -23,10 +23,12 @@ func (m *Map) Reach(p *graph.Pair) result.Reach {
 	}
 	n := p.After
 	read, loadable := m.changedFilesOf(p)
-	if len(read) > 0 || p.ReadsOperatorOutput() || n.HasChangeInScope() || n.ChangedElsewhere() != "" {
+	readsChange := len(read) > 0 || p.ReadsOperatorOutput()
+	if readsChange || n.HasChangeInScope() || n.ChangedElsewhere() != "" {
 		return result.Reached
 	}
-	if len(loadable) > 0 || n.MayBeReached() || (n.MayHideApps() && m.Changes.AnyDeployable()) {
+	mayOwnReader := n.MayHideApps() && m.Changes.AnyDeployable()
+	if len(loadable) > 0 || n.MayBeReached() || mayOwnReader {
 		return result.MayBeReached
 	}
 	return result.NotReached

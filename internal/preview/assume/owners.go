@@ -33,7 +33,9 @@ func (m *Map) Affected() (pairs []*graph.Pair, failed map[string]error) {
 		for _, g := range m.concernedBy(name, covered) {
 			deploysAllItReads := g.isKustomization || g.set != nil
 			isOwner := lacksApp && (deploysAllItReads || readBy(graph.WithOwned(g.after.Children...)...).Covers(name))
-			isShown = isShown || (isOwner && g.showsChange(m.ctx) && !m.mayOverride(g, name))
+			if isOwner && !isShown {
+				isShown = g.showsChange(m.ctx) && !m.mayOverride(g, name)
+			}
 			isOfUse := g.failed == nil && (isOwner || g.mayDiffer(m.ctx))
 			hasWorkingReader = hasWorkingReader || (isOfUse && g.showsChange(m.ctx))
 			if isOfUse || g.set != nil { // A set is known to exist, and its real values can give another result.
@@ -114,7 +116,7 @@ func (m *Map) concernedBy(name string, covered coverage) []*guess {
 		if hasNoObjects || covered.OnOtherBranch[g.dir] || m.isShownByKnownApp(g, name) {
 			return false
 		}
-		return slices.ContainsFunc(g.pairs, func(p *graph.Pair) bool { return len(p.UsedAmong([]string{name})) > 0 })
+		return slices.ContainsFunc(g.pairs, func(p *graph.Pair) bool { return p.Uses(name) })
 	})
 	m.try(concerned)
 	return concerned
@@ -129,7 +131,7 @@ func (m *Map) isShownByKnownApp(g *guess, name string) bool {
 	if g.fit.path != "" {
 		return slices.ContainsFunc(m.naming[g.fit.path], ofSet)
 	}
-	return slices.ContainsFunc(m.Known, func(p *graph.Pair) bool { return p.IsAtOrBelow(ofSet) && len(p.UsedAmong([]string{name})) > 0 })
+	return slices.ContainsFunc(m.Known, func(p *graph.Pair) bool { return p.IsAtOrBelow(ofSet) && p.Uses(name) })
 }
 
 // try renders some loaded guesses, and records why one is of no use.

@@ -151,6 +151,9 @@ func (p *Pair) UsedAmong(names []string) []string {
 	})
 }
 
+// Uses is UsedAmong for one file.
+func (p *Pair) Uses(name string) bool { return len(p.UsedAmong([]string{name})) > 0 }
+
 // ReadsOperatorOutput reports whether the pair reads a file that apl-operator writes because of the change.
 func (p *Pair) ReadsOperatorOutput() bool {
 	return slices.ContainsFunc(p.Node().Side.Graph.Operator.Outputs, p.ReadPaths().Covers)

@@ -1,7 +1,6 @@
 package registry
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -123,7 +122,10 @@ func (r *Images) check(ctx context.Context, u Update) error {
 	if errors.Is(err, errdef.ErrNotFound) {
 		return errHidden
 	}
-	return cmp.Or(err, ErrMissing)
+	if err != nil {
+		return err
+	}
+	return ErrMissing
 }
 
 // ask sends a HEAD request for the manifest that a node would pull.
