@@ -1,7 +1,3 @@
-// Package webhook implements apl-webhook, the admission server for Applications and submitted values, including its TLS
-// certificate, health checks and metrics. Package admission decides the verdicts. The server writes only its
-// certificate Secret and caBundle, unless Options.Instances also enables the controllers of ApplicationInstance and
-// Operation.
 package webhook
 
 import (

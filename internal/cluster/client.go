@@ -1,9 +1,3 @@
-// Package cluster is a Kubernetes client for Applications, Helm releases and other objects. It also reads the
-// configuration of Argo CD, the state of apl-operator and the capabilities of the API server. The caller supplies the
-// *rest.Config.
-//
-// Reading objects requires only the get and list verbs, and Watch also requires watch. Every request has a timeout and
-// is canceled with its context.
 package cluster
 
 import (

@@ -1,5 +1,3 @@
-// Package controller keeps git up to date with apl-operator. It runs the workflows reconcile, migrate, schema publish
-// and collect in a loop, in its own clone. Git and the cluster are its only state, so it can be killed at any time.
 package controller
 
 import (

@@ -1,6 +1,3 @@
-// Package preview shows what a change to an Argo CD repository does, without a cluster. On each side it starts at the
-// roots, and follows the Applications and sets among their objects. It pairs the two trees, renders the apps whose
-// inputs differ, and works out what a sync does. Last, it accounts for the changed files that no app has read.
 package preview
 
 import (

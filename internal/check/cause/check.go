@@ -1,5 +1,3 @@
-// Package cause renders an app and has package syncrisk judge its objects. It then finds out which custom key causes a
-// problem, makes the chart fail or has no effect. An app without problems costs one render, and one dry run for each object.
 package cause
 
 import (

@@ -1,5 +1,3 @@
-// Package overridestate tells the state of each override in a custom file, and makes followed edits again when the platform
-// changes their list or text. It reads and writes overrides.yaml, but no files. docs/design/overrides.md has the design.
 package overridestate
 
 import (

@@ -1,6 +1,10 @@
 // Package livefields reads the objects that a commit changes, and tells whether the cluster has their changed fields. Argo CD
 // can show Synced for a commit that it has never applied, and for a removed field that another field manager keeps. If that
 // manager is Helm, the package hands the field over to Argo CD. It reads a Secret only if an override removes something from it.
+//
+// A hand-over is one patch of one object. The patch tests the resourceVersion, and is made again after a conflict. No record
+// is kept, because the object shows what is left to do. A removed field takes its children along, such as the defaults of a
+// probe. A list, or a map such as annotations or limits, keeps the entries that the manifest has never had.
 package livefields
 
 import (

@@ -1,5 +1,3 @@
-// Package clone keeps the controller's clone of the values repo, without a git binary. The clone holds nothing of
-// value: Sync drops whatever the remote lacks, and clones again when in doubt.
 package clone
 
 import (

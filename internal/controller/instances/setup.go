@@ -1,5 +1,3 @@
-// Package instances runs ApplicationInstances and Operations in the manager of apl-webhook: two reconcilers, their
-// engines, and admission. The rules themselves are in internal/instances.
 package instances
 
 import (

@@ -1,6 +1,3 @@
-// Package appedit has the work of the commands values, edit, undo and get --overrides.
-// It reads an App from the Source of a Repo, lists and checks its values, and places, previews and writes an edit of them. It is
-// apart from package move, so that apl-controller does not link the preview.
 package appedit
 
 import (

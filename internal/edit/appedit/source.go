@@ -27,9 +27,9 @@ type Ref struct {
 	argo *argoapps.App
 }
 
-// Source has all that differs between a values repo and any other Argo CD repository: where the apps and their layers come
-// from, and which layer takes an edit. NewPlatformSource and NewArgoSource return the two kinds, and NewSourceWithAddOns
-// joins them.
+// Source has the main differences between a values repo and any other Argo CD repository: where the apps and their layers come
+// from, and which layer takes an edit. Code elsewhere tests App.Argo for the other differences. NewPlatformSource and
+// NewArgoSource return the two kinds, and NewSourceWithAddOns joins them.
 type Source interface {
 	// Deployed returns the apps that have an Application.
 	Deployed() []Ref

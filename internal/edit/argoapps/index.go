@@ -1,5 +1,9 @@
 // Package argoapps gives the apps of any Argo CD repository to the commands that read and edit values. It takes them from the
 // preview's map, lists the layers of each, chooses the layer that takes an edit, and edits its text. It writes no file.
+//
+// The map can lack apps, so an edit needs both a file whose path belongs to the app, and no other reader in the map. If an
+// assumed app also reads the file, the edit is refused instead of going to a later layer. A copy in a later layer would
+// override the line that the team changes for each release.
 package argoapps
 
 import (

@@ -2,6 +2,10 @@
 //
 // It uses the git binary to commit, fetch and push. Without one, it uses go-git and refuses repositories that go-git
 // cannot handle; see docs/design/git.md. Paths are relative to the root of the work tree, with forward slashes.
+//
+// The git processes of a command inherit its lock on the clone, so the lock of a killed command lasts until they exit.
+// Keepalive packets do not count as the progress of a transfer, because a server sends them even while one of its hooks
+// hangs. go-git cannot interrupt an SSH handshake or write, so a hung call is left running in the background.
 package gitrepo
 
 import (

@@ -3,6 +3,9 @@
 // and the addresses and ports that are in use.
 //
 // The code is large, so the webhook must not link it: the rules get it from their caller, as a dryrun.Server.
+//
+// The API server often says only that spec cannot change, so each changed field below spec is validated separately to name
+// the immutable one. The messageExpression of a CEL rule is not evaluated, because its result can contain secret values.
 package apicheck
 
 import (

@@ -1,6 +1,10 @@
 // Package migrate plans the migration of a running platform to git. It turns live Applications with inline values into
 // value files and Application files for a single commit. The caller supplies the cluster's data, the charts and the
 // repo in Input.
+//
+// An app with an integer parameter is rendered with the planned values in both types, so --accept-introduced cannot accept a
+// difference that the type causes. If the cluster's APIs are unknown, the renders are compared a second time, as if the
+// cluster served every API that the templates ask for.
 package migrate
 
 import (

@@ -1,4 +1,3 @@
-// Package chart finds, downloads, loads and renders Helm charts, and computes the values that their templates see.
 package chart
 
 import (

@@ -1,6 +1,10 @@
 // Package keysearch finds the edits of a chart's values that give its objects some wanted fields. It knows nothing about
 // any chart: it asks the object's template which keys it reads at each field, gives each of these keys another marker,
 // looks where the markers arrive, and proves the edits by a render.
+//
+// Keys that have a value are tried first, because setting a new key can disable another: some charts ignore image.tag once
+// image.digest is set. Some keys take effect only after another key is set, so the search is repeated on top of the edits so
+// far.
 package keysearch
 
 import (
