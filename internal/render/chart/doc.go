@@ -7,6 +7,6 @@
 // nested more than three levels deep: two aliases can then share one nested chart in Helm's memory, whose defaults Helm
 // merges twice.
 //
-// The effective values come from Helm's ProcessDependenciesWithMerge. The older ProcessDependencies loses the nulls in
+// With Helm 3, the effective values come from ProcessDependenciesWithMerge. Its older ProcessDependencies loses the nulls in
 // values that a chart imports from a subchart.
 package chart
