@@ -18,7 +18,7 @@ import (
 
 // Argo CD takes over any existing object that a chart renders, and has no option to prevent that. The controller cannot
 // look for such objects, because it may not read Secrets. So it writes a new source without auto-sync, and finds them
-// with two dry-run syncs. docs/design/argocd.md has the details.
+// with two dry-run syncs. The package comment has the details.
 const (
 	askTracked  = "tracked"  // dry-run a placeholder, so that the Application's own objects show up as prunable
 	askExisting = "existing" // dry-run the remaining objects, to see which of them do not exist yet
