@@ -70,15 +70,15 @@ func Main(ctx context.Context, args []string, streams cli.Streams, env cli.Env) 
 func NewCmdRoot(streams cli.Streams, env cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "kubectl-apl",
-		Short: "Change the apps of Argo CD through git, and see each change before it syncs",
-		Long:  "Change the apps of Argo CD through git, and see each change before it syncs.",
-		Example: `  # See what more memory for a workload would change
+		Short: "Change Argo CD apps through git, and preview each change before it syncs",
+		Long:  "Change Argo CD apps through git, and preview each change before it syncs.",
+		Example: `  # Preview the effect of raising a workload's memory limit
   kubectl apl set resources deployment/telemetry --limits=memory=3Gi
 
   # Preview your changes, in any Argo CD repository
   kubectl apl diff --base origin/main
 
-  # Plan the move of an Akamai App Platform to git
+  # Plan the move of an Akamai App Platform cluster to git
   kubectl apl migrate --with-artifacts --dry-run`,
 		Annotations:   map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl apl"},
 		Version:       env.Version,

@@ -29,21 +29,22 @@ func NewCmdApply(streams cli.Streams, env cli.Env, connection *cli.Connection) *
 	o := &applyOptions{Command: cli.NewCommand(streams, env, connection)}
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "apply -f FILE [--app APP] [--write | --push]",
-		Short: "Change or add any objects of an app, as one commit",
-		Long: `Finds the keys or lines that give an app the objects of a file, and commits with
---write or --push. Other objects stay. Exits 1 if one cannot be changed.`,
-		Example: `  # Save the objects, and change them; keep the comments
+		Short: "Change or add objects of an app from a file, in one commit",
+		Long: `Changes an app's files in git so that the app renders the objects in the given
+file. Other objects are not changed. Add --write or --push to commit. Exits 1 if
+an object cannot be changed.`,
+		Example: `  # Save the objects to a file, and edit it without removing the comments
   kubectl apl render wiki > objects.yaml
 
-  # Show the effect; --write commits it
+  # Preview the change; add --write to commit it
   kubectl apl apply -f objects.yaml --app wiki`,
 		Args: o.checkArguments,
 	})
-	f.StringSliceVarP(&o.manifests, "filename", "f", nil, "read the wanted objects from a `FILE`, a folder or -")
-	f.BoolVarP(&o.isRecursive, "recursive", "R", false, "read the folders in a folder of -f too")
+	f.StringSliceVarP(&o.manifests, "filename", "f", nil, "read the desired objects from a `FILE`, a folder or -")
+	f.BoolVarP(&o.isRecursive, "recursive", "R", false, "also read the subfolders of a folder given with -f")
 	o.argo.addApplications(f, cli.ApplicationsFlag, "")
 	o.addObjectEditFlags(f, "namespace of the objects (default: the app's)")
-	f.Lookup("app").Usage = "the app `NAME` (default: the one whose render the file is)"
+	f.Lookup("app").Usage = "`NAME` of the app (default: the app that the file was rendered from)"
 	f.Mark(cli.Rare, "recursive")
 	return o.Cmd
 }

@@ -33,7 +33,7 @@ type argoFlags struct {
 func (a *argoFlags) addPreview(f cli.Flags) {
 	f.TakesAnyRepo()
 	if f.Lookup("repo-map") == nil {
-		f.StringArrayVar(&a.repos, "repo-map", nil, "outside App Platform, read a repo from a clone, as URL=DIR; repeatable")
+		f.StringArrayVar(&a.repos, "repo-map", nil, "outside App Platform, read a repository from a local clone, as URL=DIR; repeatable")
 		f.Mark(cli.Rare, "repo-map")
 	}
 	if f.Lookup("filename") == nil {
@@ -43,17 +43,17 @@ func (a *argoFlags) addPreview(f cli.Flags) {
 
 // addApplications adds the flag for the Applications that git lacks, and those for the facts of their cluster.
 func (a *argoFlags) addApplications(f cli.Flags, name, shorthand string) {
-	f.StringSliceVarP(&a.filenames, name, shorthand, nil, "outside App Platform, a recording, or Applications that are not in git")
+	f.StringSliceVarP(&a.filenames, name, shorthand, nil, "outside App Platform, read a recording or Applications that are not in git")
 	a.target.AddTarget(f)
 	a.target.AddArgoVersion(f)
 	f.Lookup("kube-version").Usage = "outside App Platform, the Kubernetes version to render for (default: " + move.BuiltInKubernetes + ")"
-	f.Lookup("api-versions").Usage = "outside App Platform, API versions to render for, besides Helm's own"
+	f.Lookup("api-versions").Usage = "outside App Platform, API versions to render for, in addition to Helm's defaults"
 	f.Mark(cli.Rare, name)
 }
 
 // addArgoFlags adds --app and the flags of the preview.
 func (o *repoOptions) addArgoFlags(f cli.Flags) {
-	f.StringArrayVar(&o.argo.apps, "app", nil, "only the app `NAME`; takes *; repeatable")
+	f.StringArrayVar(&o.argo.apps, "app", nil, "select the app `NAME`; supports *; repeatable")
 	f.Complete("app", o.completeAppFlag)
 	o.argo.addPreview(f)
 }
@@ -66,7 +66,7 @@ func (o *repoOptions) completeAppFlag(cmd *cobra.Command, _ []string, word strin
 // addArgoEditFlags is like addArgoFlags, and adds --file too.
 func (o *repoOptions) addArgoEditFlags(f cli.Flags) {
 	o.addArgoFlags(f)
-	f.StringVar(&o.argo.file, "file", "", "outside App Platform, write to this `FILE`, even a shared one")
+	f.StringVar(&o.argo.file, "file", "", "outside App Platform, write to this `FILE`, even if other apps use it")
 	f.Complete("file", cobra.FixedCompletions([]string{"yaml", "yml", "json"}, cobra.ShellCompDirectiveFilterFileExt))
 }
 

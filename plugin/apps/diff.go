@@ -37,13 +37,13 @@ func NewCmdDiff(streams cli.Streams, env cli.Env, connection *cli.Connection) *c
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "diff [APP...] [--base REV | --against OTHER | --manifests]",
 		Short: "Compare apps with the cluster, a git revision, or each other",
-		Long: `Shows how the values in the work tree differ from the live ones. --base shows
-what a change affects, and --against what differs between two apps, both in any
-Argo CD repository and without a cluster. Exits 1 if there are differences.`,
-		Example: `  # What merging this branch would do
+		Long: `Compares the values in your working tree with the live values. --base previews a
+change, and --against compares two apps. Both flags work in any Argo CD
+repository and need no cluster. Exits 1 if there are differences.`,
+		Example: `  # Preview the effect of merging this branch into main
   kubectl apl diff --base main --repo values --charts apl-core
 
-  # The objects of one app, as the API server would store them
+  # Compare one app's objects, as the API server would store them
   kubectl apl diff docs/wiki --repo values --charts apl-core \
     --manifests --server-side`,
 		ValidArgsFunction: o.completeApps,
@@ -53,7 +53,7 @@ Argo CD repository and without a cluster. Exits 1 if there are differences.`,
 	o.base.add(f)
 	o.addAgainst(f)
 	f.LiveFiles(&o.filenames)
-	f.Lookup("filename").Usage += "; with --base, those that are not in git, and cluster Secrets"
+	f.Lookup("filename").Usage += "; with --base, read cluster Secrets and Applications that are not in git"
 	o.charts.Add(f, true)
 	f.Lookup("fetch").Usage = "with --base or --against, fetch missing charts and repos"
 	delete(f.Lookup("fetch").Annotations, cli.Rare) // With --base, it is not the default.

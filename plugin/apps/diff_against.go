@@ -18,7 +18,7 @@ func (o *diffOptions) addAgainst(f cli.Flags) {
 	}
 	f.StringVar(&o.against, "against", "", "compare the objects of APP and the app `OTHER`")
 	f.Complete("against", complete)
-	f.StringVar(&o.app, "app", "", "with --against, the same as the argument `APP`")
+	f.StringVar(&o.app, "app", "", "with --against, an alternative to the `APP` argument")
 	f.Complete("app", complete)
 	f.Mark(cli.Rare, "app")
 }

@@ -36,13 +36,13 @@ type baseFlags struct {
 const buildOptionsFlag = "build-options"
 
 func (b *baseFlags) add(f cli.Flags) {
-	f.StringVar(&b.revision, "base", "", "show what a merge into this git revision would do, without a cluster")
-	f.BoolVar(&b.mergeBase, "merge-base", true, "with --base, compare with the common ancestor; false takes the revision itself")
+	f.StringVar(&b.revision, "base", "", "preview a merge into this git revision, without a cluster")
+	f.BoolVar(&b.mergeBase, "merge-base", true, "with --base, compare with the common ancestor; if false, compare with the revision itself")
 	f.Mark(cli.Rare, "merge-base")
 	f.StringSliceVar(&b.failOn, "fail-on", nil, "with --base, exit 1 only for these: "+strings.Join(result.FailOnValues(), ", "))
 	f.Complete("fail-on", cobra.FixedCompletions(result.FailOnValues(), cobra.ShellCompDirectiveNoFileComp))
-	f.StringArrayVar(&b.repos, "repo-map", nil, "with --base, read a repo from a clone, as URL=DIR; repeatable")
-	f.StringVar(&b.buildOptions, buildOptionsFlag, "", "with --base, kustomize.buildOptions of argocd-cm (default: from the repo)")
+	f.StringArrayVar(&b.repos, "repo-map", nil, "with --base, read a repository from a local clone, as URL=DIR; repeatable")
+	f.StringVar(&b.buildOptions, buildOptionsFlag, "", "with --base, kustomize.buildOptions of argocd-cm (default: read from the repository)")
 	f.Mark(cli.Rare, buildOptionsFlag)
 	b.target.AddArgoVersion(f)
 	f.Lookup(cli.ArgoVersionFlag).Usage = "with --base, " + f.Lookup(cli.ArgoVersionFlag).Usage

@@ -39,12 +39,13 @@ func NewCmdEdit(streams cli.Streams, env cli.Env, connection *cli.Connection) *c
 		Use: `edit KIND/NAME... [-m REASON] [--push [--wait]]
   kubectl apl edit APP [--path PATH] [-m REASON] [--push [--wait]]`,
 		Short: "Edit an object, an app's overrides or one value in your editor",
-		Long: `Opens rendered objects, the app's custom file, or with --path one value, in
-KUBE_EDITOR or EDITOR. Checks, previews and commits what you save.`,
-		Example: `  # Edit an object; the keys that reach its fields become overrides
+		Long: `Opens rendered objects or an app's overrides in KUBE_EDITOR or EDITOR. With
+--path, opens a single value. When you save, the command validates, previews and
+commits your change.`,
+		Example: `  # Edit a Deployment; the change is saved as overrides of Helm values
   kubectl apl edit deployment/wiki
 
-  # Edit a list, which then follows the platform
+  # Edit a list; later platform changes are merged into your version
   kubectl apl edit wiki --path env -m 'Log more' --push`,
 		Args:              editArgs,
 		ValidArgsFunction: o.completeOneTarget(o.completeApp(cli.CompleteApps(cli.RepoApps(&o.Repo.Dir)).App)),
@@ -56,7 +57,7 @@ KUBE_EDITOR or EDITOR. Checks, previews and commits what you save.`,
 	f.Mark(cli.Rare, "write")
 	o.addArgoEditFlags(f)
 	delete(f.Lookup("dry-run").Annotations, cli.Rare) // For edit, --dry-run is not a rarely used flag.
-	f.Lookup("yes").Usage = "do not ask, even if the edit does harm or has no effect"
+	f.Lookup("yes").Usage = "do not prompt, even if the edit is harmful or has no effect"
 	return o.Cmd
 }
 

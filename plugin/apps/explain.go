@@ -23,12 +23,12 @@ func NewCmdExplain(streams cli.Streams, env cli.Env) *cobra.Command {
 	c.Define(run, &cobra.Command{
 		Use:   "explain [RULE | TERM]",
 		Short: "Explain a rule, a term, or the state of an override",
-		Long: `Explains the rule that a finding names in brackets, a term such as managed, or
-the state of an override such as stale. Without an argument, lists all.`,
-		Example: `  # Why an app is blocked
+		Long: `Explains a rule ID from a report, a term such as "managed", or an override state
+such as "stale". Without an argument, lists all rules, terms and states.`,
+		Example: `  # Explain the rule that blocks an app
   kubectl apl explain introduced-keys
 
-  # Every rule
+  # List all rules
   kubectl apl explain`,
 		ValidArgsFunction: func(_ *cobra.Command, _ []string, word string) ([]string, cobra.ShellCompDirective) {
 			return cli.WithPrefix(append(ruleIDs(), termNames()...), word), cobra.ShellCompDirectiveNoFileComp

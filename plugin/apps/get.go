@@ -31,12 +31,13 @@ func NewCmdGet(streams cli.Streams, env cli.Env) *cobra.Command {
 	o := &getOptions{Command: cli.NewCommand(streams, env, nil)}
 	f := o.Define(o.runOrAdvise, &cobra.Command{
 		Use:   "get [APP...] [--overrides | --images | --workloads] [-o FORMAT]",
-		Short: "List the apps of a repository, or show one",
-		Long: `Lists each app with its chart, version, overrides and last change, without a
-cluster. APP is namespace/release, the Application's name, or a release name.
-Exits 1 if a value file is missing, or an Application or custom file is broken.
---workloads needs the charts. Each of its rows ends with the memory limit.
-Outside App Platform, it lists the file that takes an edit of each app.`,
+		Short: "List the apps in a repository, or show the details of one app",
+		Long: `Lists each app with its chart, version, overrides and last change. No cluster is
+needed. Outside App Platform, also shows the file that an edit would change.
+APP is namespace/release, an Application name, or a release name.
+--workloads needs the charts, and prints the memory limit in the last column.
+Exits 1 if a values file is missing, or if an Application or a custom values
+file is invalid.`,
 		Example: `  # Show one app, with its files
   kubectl apl get wiki
 
@@ -46,7 +47,7 @@ Outside App Platform, it lists the file that takes an edit of each app.`,
 	})
 	o.output.add(f)
 	f.StringVarP(&o.namespace, "namespace", "n", "", "list only the apps that are deployed to this namespace")
-	f.BoolVarP(&o.everywhere, "all-namespaces", "A", false, "list the apps of all namespaces, as without -n")
+	f.BoolVarP(&o.everywhere, "all-namespaces", "A", false, "list the apps of all namespaces (the default)")
 	f.Complete("namespace", o.completeNamespaces)
 	f.BoolVar(&o.overrides, "overrides", false, "list each override with its state, author and reason")
 	f.BoolVar(&o.images, "images", false, "list the images of the apps, in any Argo CD repository")
@@ -54,7 +55,7 @@ Outside App Platform, it lists the file that takes an edit of each app.`,
 	o.charts.Add(f, false)
 	f.ReadsRepo()
 	o.argo.addPreview(f)
-	f.Lookup("repo-map").Usage = "with --images or outside App Platform, read a repo from a clone, as URL=DIR"
+	f.Lookup("repo-map").Usage = "with --images or outside App Platform, read a repository from a local clone, as URL=DIR"
 	return o.Cmd
 }
 

@@ -40,7 +40,7 @@ func (g *getOutput) add(f cli.Flags) {
 	f.StringVarP(&g.format, "output", "o", string(cli.Table),
 		"format: table, wide, json, yaml, name, jsonpath=..., custom-columns=..., go-template=...")
 	f.Complete("output", cobra.FixedCompletions(allGetFormats(), cobra.ShellCompDirectiveNoFileComp))
-	f.BoolVar(&g.noHeaders, "no-headers", false, "print only the rows of a table")
+	f.BoolVar(&g.noHeaders, "no-headers", false, "do not print table headers")
 }
 
 // rowsOnly returns the report of --no-headers. Its rows are neither cut nor grouped below headings.

@@ -36,9 +36,10 @@ func NewCmdHistory(streams cli.Streams, env cli.Env) *cobra.Command {
 	o := &historyOptions{Command: cli.NewCommand(streams, env, nil)}
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "history [APP] [--since DURATION] [--path KEY]",
-		Short: "List the commits that changed an app, and the way back",
-		Long: `Lists the commits that changed an app, or any app, newest first. Each has the
-time at which it arrived, and its fields or values, old and new.`,
+		Short: "List the commits that changed an app, and how to revert them",
+		Long: `Lists the commits that changed an app, newest first. Without APP, lists the
+commits of all apps. Each entry shows when the commit was added to the branch,
+and the old and new value of each changed field or key.`,
 		Example: `  # See what has changed in all apps
   kubectl apl history --since 2h
 
@@ -47,8 +48,8 @@ time at which it arrived, and its fields or values, old and new.`,
 		Args:              cobra.MaximumNArgs(1),
 		ValidArgsFunction: o.completeOneTarget(o.completeApp(cli.CompleteApps(cli.RepoApps(&o.Repo.Dir)).App)),
 	})
-	f.StringVar(&o.since, "since", "", "list only what has arrived in the last `DURATION`, such as 2h or 3d")
-	f.IntVar(&o.limit, "limit", defaultReleases, "list at most `N` commits; for App Platform or --since, more by default")
+	f.StringVar(&o.since, "since", "", "list only the commits added in the last `DURATION`, such as 2h or 3d")
+	f.IntVar(&o.limit, "limit", defaultReleases, "list at most `N` commits; the default is higher on App Platform and with --since")
 	f.StringVar(&o.path, "path", "", "show only the field or value `KEY`, such as replicas or a.b")
 	f.Complete("path", o.completePaths)
 	f.ReadsRepo()

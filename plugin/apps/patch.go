@@ -27,9 +27,10 @@ func NewCmdPatch(streams cli.Streams, env cli.Env, connection *cli.Connection) *
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "patch KIND/NAME (-p PATCH | --patch-file FILE) [--type TYPE]",
 		Short: "Set any field of an object, as kubectl patch does",
-		Long: `Patches a rendered object, finds the keys or lines that give that result, and
-commits with --write or --push. Exits 1 if a field cannot be set.`,
-		Example: `  # Show the effect; --write commits it
+		Long: `Applies a patch to a rendered object, and changes the files in git so that the
+app renders the patched object. Add --write or --push to commit. Exits 1 if a
+field cannot be set.`,
+		Example: `  # Preview the change; add --write to commit it
   kubectl apl patch deployment/wiki -p '{"spec":{"minReadySeconds":10}}'
   # Remove a field
   kubectl apl patch ing/wiki --type json -p '[{op: remove, path: /spec/tls}]'`,
@@ -41,7 +42,7 @@ commits with --write or --push. Exits 1 if a field cannot be set.`,
 	f.Complete("patch-file", cobra.FixedCompletions([]string{"yaml", "yml", "json"}, cobra.ShellCompDirectiveFilterFileExt))
 	f.StringVar(&o.patchType, "type", objectpatch.Strategic, "`TYPE` of the patch: "+strings.Join(objectpatch.Types(), ", "))
 	f.Complete("type", cobra.FixedCompletions(objectpatch.Types(), cobra.ShellCompDirectiveNoFileComp))
-	f.BoolVar(&o.keepGoing, "keep-going", false, "change the other apps if some cannot be changed")
+	f.BoolVar(&o.keepGoing, "keep-going", false, "skip the apps that cannot be changed")
 	f.Mark(cli.Rare, "keep-going")
 	o.addObjectEditFlags(f, "namespace of the object")
 	return o.Cmd

@@ -30,23 +30,24 @@ func NewCmdRender(streams cli.Streams, env cli.Env, connection *cli.Connection) 
 	o := &renderOptions{Command: cli.NewCommand(streams, env, connection)}
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "render [APP...] [KIND/NAME] [--show-secrets] [--output-dir DIR]",
-		Short: "Print the objects of apps as YAML",
-		Long: `Renders the work tree of any Argo CD repository, without a cluster.
-A KIND/NAME after the apps prints only that object.
-Exits 1 if an app fails to render, and 2 if one is left out for another reason.`,
+		Short: "Render apps and print their manifests as YAML",
+		Long: `Renders the apps in the working tree of any Argo CD repository. No cluster is
+needed. To print a single object, add KIND/NAME after the app names.
+Exits 1 if an app fails to render, and 2 if an app is skipped for another
+reason.`,
 		Example: `  # Print one object of an app
   kubectl apl render docs/wiki deployment/wiki --repo values --charts apl-core
 
-  # Save those of all apps, for a tool such as kubeconform
+  # Save the objects of all apps, for a tool such as kubeconform
   kubectl apl render --repo values --charts apl-core > objects.yaml`,
 		ValidArgsFunction: o.completeAppsAndObject,
 	})
 	f.BoolVar(&o.showSecrets, "show-secrets", false, "do not mask secrets")
 	f.Dir(&o.outputDir, "output-dir", "write one file for each object into this folder")
 	f.Dir(&o.Repo.Dir, "repo", "any folder of the repository (default: this one)")
-	f.StringSliceVarP(&o.filenames, "filename", "f", nil, "a recording, or Applications that are not in git")
-	f.StringArrayVar(&o.base.repos, "repo-map", nil, "read a repo from a clone, as URL=DIR; repeatable")
-	f.StringVar(&o.base.buildOptions, buildOptionsFlag, "", "kustomize.buildOptions of argocd-cm (default: from the repo)")
+	f.StringSliceVarP(&o.filenames, "filename", "f", nil, "read a recording, or Applications that are not in git")
+	f.StringArrayVar(&o.base.repos, "repo-map", nil, "read a repository from a local clone, as URL=DIR; repeatable")
+	f.StringVar(&o.base.buildOptions, buildOptionsFlag, "", "kustomize.buildOptions of argocd-cm (default: read from the repository)")
 	o.base.target.AddArgoVersion(f)
 	o.charts.Add(f, false)
 	f.SchemaDir(&o.base.schemaDir)

@@ -30,11 +30,11 @@ func NewCmdSet(streams cli.Streams, env cli.Env, connection *cli.Connection) *co
 	for _, subcommand := range workload.Subcommands() {
 		children = append(children, newCmdSetField(subcommand, cli.NewCommand(streams, env, connection)))
 	}
-	cmd := cli.NewParentCmd("set", "Change a workload's resources, variables, image or nodes", children...)
-	cmd.Long = `Finds the keys or lines that change a workload, shows the effect, and commits
-with --write or --push. A target is KIND/NAME, KIND NAME, a pod, an app,
-or --all.`
-	cmd.Example = `  # Give more memory to the pod of an alert
+	cmd := cli.NewParentCmd("set", "Change a workload's resources, env, image, replicas or nodes", children...)
+	cmd.Long = `Changes a workload by editing the files in git that define it, and previews the
+result. Add --write or --push to commit. To select workloads, pass KIND/NAME,
+KIND NAME, a pod name, an app name, or --all.`
+	cmd.Example = `  # Raise the memory limit of the workload that owns a pod
   kubectl apl set resources wiki-6d5f7c9b8-x2x4q --limits=memory=2Gi --write
 
   # Scale all workloads of an app
@@ -48,33 +48,33 @@ func newCmdSetField(subcommand workload.Subcommand, c cli.Command) *cobra.Comman
 	f := o.Define(o.run, &cobra.Command{
 		Use:               subcommand.Name + " TARGET... " + subcommand.Arguments,
 		Short:             subcommand.Short,
-		Long:              subcommand.Short + ".\nA TARGET is KIND/NAME, KIND NAME, a pod or an app.\nExits 1 if one cannot be changed.",
-		Example:           "  # Show the effect; --write commits it\n  kubectl apl set " + subcommand.Name + " " + subcommand.Example,
+		Long:              subcommand.Short + ".\nA TARGET is KIND/NAME, KIND NAME, a pod name or an app name.\nExits 1 if a target cannot be changed.",
+		Example:           "  # Preview the change; add --write to commit it\n  kubectl apl set " + subcommand.Name + " " + subcommand.Example,
 		ValidArgsFunction: o.completeTargets(o.completeApp(cli.CompleteApps(cli.RepoApps(&o.Repo.Dir)).Apps)),
 	})
 	if slices.Contains(subcommand.Flags, "container") {
-		f.StringVarP(&o.flags.Container, "container", "c", "", "container to change; * is a wildcard (default: the pod's own)")
+		f.StringVarP(&o.flags.Container, "container", "c", "", "container to change; * is a wildcard (default: the pod's main container)")
 		f.StringVar(&o.flags.Container, "containers", "", "the same as --container")
 		f.Mark(cli.Rare, "containers")
 	}
 	if slices.Contains(subcommand.Flags, "env") {
-		f.StringArrayVarP(&o.flags.Arguments, "env", "e", nil, "`NAME=VALUE` or NAME-, in place of the argument")
+		f.StringArrayVarP(&o.flags.Arguments, "env", "e", nil, "`NAME=VALUE` or NAME-, as an alternative to the argument")
 	}
 	if slices.Contains(subcommand.Flags, "replicas") {
-		f.StringArrayVar(&o.flags.Arguments, "replicas", nil, "the `COUNT`, in place of the argument")
+		f.StringArrayVar(&o.flags.Arguments, "replicas", nil, "the replica `COUNT`, as an alternative to the argument")
 	}
 	if slices.Contains(subcommand.Flags, "limits") {
 		f.StringSliceVar(&o.flags.Limits, "limits", nil, "limits, such as cpu=500m,memory=2Gi")
 		f.StringSliceVar(&o.flags.Requests, "requests", nil, "requests, such as cpu=100m")
 	}
 	if slices.Contains(subcommand.Flags, "from-secret") {
-		f.StringArrayVar(&o.flags.FromSecret, "from-secret", nil, "NAME=SECRET/KEY: read a variable from a Secret")
+		f.StringArrayVar(&o.flags.FromSecret, "from-secret", nil, "set an environment variable from a Secret, as NAME=SECRET/KEY")
 	}
 	if slices.Contains(subcommand.Flags, "from") {
 		o.addFrom(f)
 	}
 	f.BoolVar(&o.all, "all", false, "change the workloads of all apps")
-	f.BoolVar(&o.keepGoing, "keep-going", false, "change the others if some cannot be changed")
+	f.BoolVar(&o.keepGoing, "keep-going", false, "skip the workloads that cannot be changed")
 	o.addObjectEditFlags(f, "namespace of the workload")
 	return o.Cmd
 }
@@ -89,20 +89,20 @@ func (o *valuesOptions) addObjectEditFlags(f cli.Flags, namespaceUsage string) {
 
 // addFrom adds --from, and what the help says about it.
 func (o *setOptions) addFrom(f cli.Flags) {
-	f.StringVar(&o.flags.From, "from", "", "copy the tags and digests that `APP` has in git; APP@REV for a commit")
+	f.StringVar(&o.flags.From, "from", "", "copy the image tags and digests of `APP` from git; use APP@REV for an earlier commit")
 	f.Complete("from", o.completeAppFlag)
 	o.Cmd.Use = "image TARGET... (CONTAINER=IMAGE... | IMAGE=TAG | --from APP)"
-	o.Cmd.Example += "\n  # Promote what staging has\n  kubectl apl set image --from wiki-staging --app wiki-prod" +
-		"\n  # Go back to the images of an earlier commit\n  kubectl apl set image --from wiki-prod@HEAD~3 --app wiki-prod"
+	o.Cmd.Example += "\n  # Promote the images of staging to production\n  kubectl apl set image --from wiki-staging --app wiki-prod" +
+		"\n  # Roll back to the images of an earlier commit\n  kubectl apl set image --from wiki-prod@HEAD~3 --app wiki-prod"
 }
 
 // addEditFlags adds the flags of all commands that edit an app's overrides.
 func (o *valuesOptions) addEditFlags(f cli.Flags, pushUsage string) {
-	f.StringVarP(&o.message, "message", "m", "", "your `REASON`, for the commit message")
+	f.StringVarP(&o.message, "message", "m", "", "the `REASON` to put in the commit message")
 	f.BoolVar(&o.Push, "push", false, pushUsage)
-	f.AddYes("write even if that does harm or has no effect")
+	f.AddYes("write even if the edit is harmful or has no effect")
 	f.AcceptDataLoss()
-	f.BoolVar(&o.allowImmutable, "allow-immutable", false, "accept an edit of an immutable field, such as a volume's size, and print the steps")
+	f.BoolVar(&o.allowImmutable, "allow-immutable", false, "allow a change to an immutable field, such as a volume's size, and print the steps to apply it")
 	f.AddDryRun()
 	f.AddWait()
 	f.RootApp(&o.rootApp)

@@ -33,17 +33,18 @@ func NewCmdUndo(streams cli.Streams, env cli.Env, connection *cli.Connection) *c
 	o := &undoOptions{Command: cli.NewCommand(streams, env, connection)}
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "undo [APP...] [--commit ID] [--write | --push [--wait]]",
-		Short: "Take back what one commit changed",
-		Long: `Reverts one commit, checks the result like any edit, and keeps later changes.
-With APP, other apps stay as they are. Repeat a failed undo to finish it.`,
-		Example: `  # See what it takes to undo the last change
+		Short: "Revert the changes of one commit",
+		Long: `Reverts one commit and keeps later changes. The result is validated like any
+other edit. With APP, only the changes to that app are reverted. If an undo
+fails partway, run it again to finish it.`,
+		Example: `  # Preview reverting the last change
   kubectl apl undo
 
-  # Take back one commit of history in one app, and push that
+  # Revert one commit for one app, and push the result
   kubectl apl undo wiki --commit 4f2a9c1 --push`,
 		ValidArgsFunction: o.completeApp(cli.CompleteApps(cli.RepoApps(&o.Repo.Dir)).Apps),
 	})
-	f.StringVar(&o.commit, "commit", "", "take back the commit `ID`, as history lists it")
+	f.StringVar(&o.commit, "commit", "", "revert the commit with this `ID`, as shown by history")
 	f.BoolVar(&o.apply, "write", false, "commit the edit")
 	o.addEditFlags(f, "like --write, and push the commit")
 	o.addArgoEditFlags(f)

@@ -67,9 +67,9 @@ func NewCmdValidate(streams cli.Streams, env cli.Env) *cobra.Command {
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "validate [PATH|APP...] [--repo DIR] [--charts DIR]",
 		Short: "Check the values, manifests and objects of all apps",
-		Long: `Checks values against the charts' schemas and templates, finds secrets, and
-checks Applications, manifests and environments. Offline; exits 1 on an error.
-It works in any Argo CD repository.`,
+		Long: `Validates values against the charts' schemas and templates, scans for secrets,
+and checks Applications, manifests and environments. Works offline in any Argo
+CD repository. Exits 1 if it finds an error.`,
 		Example: `  # Check everything
   kubectl apl validate --repo values --charts apl-core
 
@@ -79,12 +79,12 @@ It works in any Argo CD repository.`,
 		ValidArgsFunction: cobra.FixedCompletions(nil, cobra.ShellCompDirectiveDefault),
 	})
 	f.BoolVar(&o.skipCharts, "skip-charts", false, "skip the checks that need charts")
-	f.BoolVar(&o.chartsOptional, "charts-optional", false, "only warn of a chart that is not on this machine")
+	f.BoolVar(&o.chartsOptional, "charts-optional", false, "report a missing chart as a warning, not an error")
 	f.Mark(cli.Rare, "charts-optional")
 	f.BoolVar(&o.skipRender, "skip-render", false, "do not render the charts")
 	f.StringVar(&o.changedSince, "changed-since", "", "check only what changed since the merge base with this revision")
-	f.BoolVar(&o.staged, "staged", false, "check what git commit would commit, not the work tree")
-	f.BoolVar(&o.onlyNew, "only-new", false, "fail only for what the change adds, as --staged does")
+	f.BoolVar(&o.staged, "staged", false, "check the staged files instead of the working tree")
+	f.BoolVar(&o.onlyNew, "only-new", false, "fail only for problems that the change introduces, as --staged does")
 	f.Mark(cli.Rare, "only-new")
 	f.BoolVar(&o.options.StrictKeys, "strict-keys", false, "warn about custom keys that the chart does not use")
 	cli.Choice(f, &o.failOn, "fail-on", finding.FailOnError, "when to exit 1", finding.FailOns()...)
@@ -95,7 +95,7 @@ It works in any Argo CD repository.`,
 	f.Environments(&o.inputs)
 	o.target.AddTarget(f)
 	o.target.AddArgoVersion(f)
-	f.StringSliceVarP(&o.filenames, "filename", "f", nil, "a recording or CRDs, to check objects as the cluster would")
+	f.StringSliceVarP(&o.filenames, "filename", "f", nil, "read a recording or CRDs, to validate objects as the cluster would")
 	f.ReadsRepo()
 	o.argo.addPreview(f)
 	f.Output(append(cli.ValidateFormats(), "wide")...)

@@ -66,32 +66,32 @@ func NewCmdValues(streams cli.Streams, env cli.Env, connection *cli.Connection) 
   kubectl apl values [APP...] --search TEXT
   kubectl apl values APP... --set PATH=VALUE [--write | --push [--wait]]`,
 		Short: "Find, show and override an app's values",
-		Long: `Lists the values that an app's templates see, each with its file and line.
---set shows what an override does to the objects, and exits 1 if it is refused.`,
+		Long: `Lists an app's effective Helm values, with the file and line that set each one.
+--set previews an override, and exits 1 if the override is rejected.`,
 		Example: `  # Find a key by its name or description
   kubectl apl values wiki --search replicas
 
-  # Override its value, and commit that
+  # Override a value and commit the change
   kubectl apl values wiki --set replicas=5 -m 'More readers' --write`,
 		Args:              o.checkArgs,
 		ValidArgsFunction: o.completeTargets(o.completeApp(cli.CompleteApps(cli.RepoApps(&o.Repo.Dir)).Apps)),
 	})
 	f.StringVar(&o.search, "search", "", "find keys with `TEXT` in path, value or comment")
 	f.BoolVar(&o.blame, "blame", false, "show who last changed each value")
-	f.BoolVar(&o.skipCharts, "skip-charts", false, "leave out the chart's defaults")
+	f.BoolVar(&o.skipCharts, "skip-charts", false, "omit the chart's default values")
 	f.StringVar(&o.path, "path", "", "show only `PATH`: a.b, env[name=A], a[\"b.c\"]")
 	cli.Choice(f, &o.layer, "origin", "", "show only one `ORIGIN`", origin.Layers()...)
 	f.StringArrayVar(&o.set, "set", nil, "set `PATH=VALUE`, as in Helm")
 	f.StringArrayVar(&o.setString, "set-string", nil, "set `PATH=TEXT`, always as a string")
 	f.StringArrayVar(&o.setJSON, "set-json", nil, "set `PATH=JSON`, such as a list or a map")
 	f.StringArrayVar(&o.setFile, "set-file", nil, "set `PATH=FILE` to the file's text, or to stdin with -")
-	f.StringArrayVar(&o.unset, "unset", nil, "take back your override at `PATH`")
-	f.StringArrayVar(&o.append, "append", nil, "add the item `PATH=VALUE` to a list, and follow")
+	f.StringArrayVar(&o.unset, "unset", nil, "remove your override at `PATH`")
+	f.StringArrayVar(&o.append, "append", nil, "add an item to a list, as `PATH=VALUE`")
 	f.StringArrayVar(&o.appendJSON, "append-json", nil, "like --append, with `PATH=JSON`")
 	f.StringArrayVar(&o.remove, "remove", nil, "remove a key or an item: `PATH[=VALUE]`")
-	f.StringArrayVar(&o.removeJSON, "remove-json", nil, "like --remove, with fields of the item: `PATH=JSON`")
+	f.StringArrayVar(&o.removeJSON, "remove-json", nil, "like --remove, but select the item by its fields: `PATH=JSON`")
 	f.StringArrayVar(&o.follow, "follow", nil, "merge the platform's changes into `PATH`")
-	f.StringArrayVar(&o.keep, "keep", nil, "record that the whole override at `PATH` is meant")
+	f.StringArrayVar(&o.keep, "keep", nil, "confirm that you want to keep the whole override at `PATH`")
 	f.StringArrayVar(&o.rename, "rename", nil, "move an override to another key: `OLD=NEW`")
 	f.BoolVar(&o.apply, "write", false, "commit the edit")
 	o.addEditFlags(f, "like --write, and push the commit")

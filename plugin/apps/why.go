@@ -20,14 +20,15 @@ func NewCmdWhy(streams cli.Streams, env cli.Env) *cobra.Command {
 	o := &whyOptions{repoOptions{Command: cli.NewCommand(streams, env, nil)}}
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "why KIND/NAME FIELD",
-		Short: "Show the key that sets a field of an object",
-		Long: `Prints each key that reaches the field, with its file, its last commit and the
-command that changes it. FIELD is a path in the object or in its pods, the last
-names of one, or a variable. Exits 1 if the field is missing and has no key.`,
-		Example: `  # Find the key of a field
+		Short: "Show which key sets a field of an object",
+		Long: `Prints each key that affects a field, with its file, its last commit and the
+command to change it. FIELD is a path in the object or its pod template, the end
+of a path, or the name of an environment variable. Exits 1 if the field does not
+exist and no key can set it.`,
+		Example: `  # Find the key that sets a field
   kubectl apl why deployment/wiki spec.replicas
 
-  # Name the object as in kubectl, and the field as its pods have it
+  # Use a kubectl short name, and a field path relative to the pod
   kubectl apl why deploy wiki 'spec.containers[0].image' -o json`,
 		Args:              objectArgs("KIND/NAME", "FIELD"),
 		ValidArgsFunction: o.completeOneTarget(nil),

@@ -22,14 +22,14 @@ func (f Flags) AddYes(usage string) { f.BoolVarP(&f.Command.Yes, "yes", "y", fal
 
 // AcceptDataLoss adds the flag that agrees in advance to the loss of some objects' data.
 func (f Flags) AcceptDataLoss() {
-	f.StringSliceVar(&f.Command.AcceptedLosses, decision.LossFlag, nil, "accept that the data of `NAMESPACE/KIND/NAME` is deleted; takes a list")
+	f.StringSliceVar(&f.Command.AcceptedLosses, decision.LossFlag, nil, "allow deleting the data of `NAMESPACE/KIND/NAME`; accepts a list")
 	f.Complete(decision.LossFlag, cobra.NoFileCompletions)
 	f.Mark(Rare, decision.LossFlag)
 }
 
 // AcceptRisks adds the counterpart of --yes for a command that changes many apps. The subject says what each app gets.
 func (f Flags) AcceptRisks(apps *[]string, subject string) {
-	f.StringSliceVar(apps, "accept-risks", nil, "take the "+subject+" of APP,APP even if it does harm, is futile or unchecked")
+	f.StringSliceVar(apps, "accept-risks", nil, "accept the "+subject+" of APP,APP even if it is harmful, will fail, has no effect or could not be checked")
 	f.AcceptDataLoss()
 	f.Complete("accept-risks", CompleteApps(RepoApps(&f.Command.Repo.Dir)).List)
 }

@@ -61,7 +61,7 @@ const HostsOfFlag = "fetch-hosts-of"
 
 // AddHostsOf adds HostsOfFlag.
 func (c *ChartFlags) AddHostsOf(f Flags) {
-	f.StringVar(&c.hostsOf, HostsOfFlag, "", "like --fetch, but only from the hosts that this git revision names")
+	f.StringVar(&c.hostsOf, HostsOfFlag, "", "like --fetch, but only from hosts that are already used in this git revision")
 	f.Mark(Rare, HostsOfFlag)
 }
 

@@ -30,8 +30,8 @@ func (l *dirList) Set(dir string) error {
 
 // Environments adds the flags --apps, --tenants and --defaults, and binds them to the fields of in.
 func (f Flags) Environments(in *environments.Inputs) {
-	f.Dir(&in.Apps, "apps", "an app's repo with cicd.yaml, or a folder of them")
-	f.Var((*dirList)(&in.Tenants), "tenants", "a tenants repo, for Flight environments; repeat it for more")
+	f.Dir(&in.Apps, "apps", "an app's repository with cicd.yaml, or a folder of such repositories")
+	f.Var((*dirList)(&in.Tenants), "tenants", "a tenants repository, for Flight environments; repeatable")
 	_ = f.Cmd.MarkFlagDirname("tenants")
 	f.StringVar(&in.Defaults, "defaults", "", "the cluster's cluster-defaults.yaml")
 	f.Mark(FromInputs, "apps", "tenants", "defaults")

@@ -24,7 +24,7 @@ type ObjectFlags struct {
 func (o *ObjectFlags) Add(f Flags) {
 	o.AtVersion, o.DefineKinds = f.platformCheckout, o.readCRDs
 	f.Dir(&o.Rendered, "rendered", "rendered -artifacts releases, as <namespace>-<releaseName>.yaml")
-	f.StringSliceVar(&o.crds, "crds", nil, "CustomResourceDefinitions that tell which kinds are namespaced")
+	f.StringSliceVar(&o.crds, "crds", nil, "CRDs, used to determine which kinds are namespaced")
 	Choice(f, &o.Options.Protect, "protect", artifact.ProtectData, "objects to protect from deletion", "data", "all", "none")
 	f.Mark(Rare, "rendered", "crds", "protect")
 	o.AddTarget(f)
@@ -37,7 +37,7 @@ func (o *ObjectFlags) AddTarget(f Flags) {
 		fallback = move.BuiltInKubernetes
 	}
 	f.StringVar(&o.KubeVersion, "kube-version", "", "Kubernetes version to render for (default: "+fallback+")")
-	f.StringSliceVar(&o.APIVersions, "api-versions", nil, "API versions to render for, besides Helm's own")
+	f.StringSliceVar(&o.APIVersions, "api-versions", nil, "API versions to render for, in addition to Helm's defaults")
 	f.Mark(Rare, "kube-version", "api-versions")
 }
 

@@ -20,7 +20,7 @@ func (f Flags) addHelm() {
 	} else {
 		defer f.Mark(Rare, "helm")
 	}
-	Choice(f, &f.Helm, "helm", helmversion.OfArgoCD, "Helm version; auto is the one that Argo CD runs", allowed...)
+	Choice(f, &f.Helm, "helm", helmversion.OfArgoCD, "Helm version; auto selects the version that Argo CD runs", allowed...)
 }
 
 // ResolveHelm resolves --helm=auto. It uses a cluster recording if the files include one, and otherwise the cluster

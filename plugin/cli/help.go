@@ -206,8 +206,8 @@ func subcommands(cmd *cobra.Command) (names []string) {
 func NewCmdOptions() *cobra.Command {
 	return &cobra.Command{
 		Use:     "options [COMMAND]",
-		Short:   "List all flags of a command, and those that choose a cluster",
-		Example: "  # Every flag that migrate takes\n  kubectl apl options migrate",
+		Short:   "List all flags of a command, including the connection flags",
+		Example: "  # List all flags of migrate\n  kubectl apl options migrate",
 		ValidArgsFunction: func(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 			named, _, _ := cmd.Root().Find(args) // Find returns the root if no subcommand matches
 			return WithPrefix(subcommands(named), word), cobra.ShellCompDirectiveNoFileComp

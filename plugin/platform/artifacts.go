@@ -32,10 +32,11 @@ func NewCmdArtifacts(streams cli.Streams, env cli.Env, connection *cli.Connectio
 	f := o.Define(o.run, &cobra.Command{
 		Use: `artifacts [RELEASE...] --releases FILE --charts DIR --managed DIR
   kubectl apl artifacts -f FILE -n NAMESPACE [--release NAME]`,
-		Short: "Write rendered objects to git, one file each",
-		Long: `Commits the objects of -artifacts releases to env/manifests, one file each.
-Exits 1 and writes nothing if an object is refused, such as a Secret with data.`,
-		Example: `  # Plan the files for a stream of objects
+		Short: "Write rendered objects to git, one file for each object",
+		Long: `Commits the objects of the platform's -artifacts releases to env/manifests, one
+file for each object. Exits 1 and writes nothing if an object is rejected, such
+as a Secret that contains data.`,
+		Example: `  # Preview the files for objects read from standard input
   helm template web-artifacts apl-core/charts/raw -n web -f web.yaml |
     kubectl apl artifacts -f - -n web --repo values --dry-run
 
@@ -46,7 +47,7 @@ Exits 1 and writes nothing if an object is refused, such as a Secret with data.`
 	})
 	f.StringSliceVarP(&o.filenames, "filename", "f", nil, "file, folder or - with rendered objects")
 	f.StringVarP(&o.release.Namespace, "namespace", "n", "", "with -f, the namespace of the release")
-	f.StringVar(&o.release.Release, "release", "", "with -f, its name (default: from the labels)")
+	f.StringVar(&o.release.Release, "release", "", "with -f, the name of the release (default: from the labels)")
 	f.BoolVar(&o.offline, "offline", false, "do not contact a cluster")
 	f.Bool("fetch", false, "has no effect: this command reads its chart only from --charts")
 	f.Mark(cli.Rare, "fetch")

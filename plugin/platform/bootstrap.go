@@ -26,18 +26,18 @@ func NewCmdBootstrap(streams cli.Streams, env cli.Env, connection *cli.Connectio
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "bootstrap [--repo DIR] [--sync=auto|manual]",
 		Short: "Create the Applications that sync the values repo",
-		Long: `Applies the root app and an Application for each folder in env/manifests of
-HEAD; it deletes nothing. Exits 1 and writes nothing if a check fails.`,
+		Long: `Applies the root app, and one Application for each folder in env/manifests at
+HEAD. Nothing is deleted. Exits 1 and writes nothing if a check fails.`,
 		Example: `  # Have the API server check the objects, and print them
   kubectl apl bootstrap --repo values --dry-run=server -o yaml
 
-  # Apply without auto-sync, review in Argo CD, then turn it on
+  # Apply without auto-sync, review in Argo CD, then enable auto-sync
   kubectl apl bootstrap --repo values --sync=manual
   kubectl apl bootstrap --repo values --sync=auto`,
 		Args: cli.ExactArgs(),
 	})
 	cli.Choice(f, &o.options.Sync, "sync", bootstrap.SyncKeep, "sync policy (default: auto if new, else kept)", "auto", "manual")
-	f.BoolVar(&o.options.Force, "force-conflicts", false, "take over fields of other field managers")
+	f.BoolVar(&o.options.Force, "force-conflicts", false, "take ownership of fields from other field managers")
 	f.BoolVar(&o.options.AcceptOperator, "accept-operator", false, "use --sync=manual even if apl-operator will undo it")
 	f.ValuesRepo(&o.options.ValuesRepoURL, &o.options.ValuesRevision)
 	f.RootApp(&o.options.RootApp)

@@ -44,7 +44,7 @@ func (o *chartOptions) addFlags(f cli.Flags, edits bool) *cobra.Command {
 	f.Output(append(cli.Formats(), "markdown")...)
 	if edits {
 		f.AddDryRun()
-		f.AddYes("write even if that does harm or fails a sync")
+		f.AddYes("write even if the change is harmful or will fail to sync")
 		f.AcceptDataLoss()
 		f.BoolVar(&o.Repo.NoCommit, "no-commit", false, "write the files, but do not commit them")
 		f.AddAllowDetached()
@@ -124,17 +124,17 @@ func (o *chartOptions) newList() *cobra.Command {
 	f := o.Define(run, &cobra.Command{
 		Use:   "list [--pinned]",
 		Short: "Show each environment's chart, and where it is set",
-		Long: `Lists the chart of each environment with the file and line that set it, and
-what the cluster runs. Exits 1 if a file has an error.`,
-		Example: `  # All environments
+		Long: `Lists each environment's chart, the file and line that set it, and the chart
+that is running in the cluster. Exits 1 if a file has an error.`,
+		Example: `  # List all environments
   kubectl apl chart list --apps apps --tenants tenants \
     --defaults cluster/cluster-defaults.yaml
 
-  # Those that do not follow the default, with inputs: in .apl.yaml
+  # List the pinned environments, using the inputs: in .apl.yaml
   kubectl apl chart list --pinned`,
 		Args: cli.ExactArgs(),
 	})
-	f.BoolVar(&pinned, "pinned", false, "only environments that override the default")
+	f.BoolVar(&pinned, "pinned", false, "list only environments that override the default")
 	return o.addFlags(f, false)
 }
 

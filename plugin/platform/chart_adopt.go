@@ -28,22 +28,23 @@ func (o *chartOptions) newAdopt() *cobra.Command {
 	var given adoptFlags
 	f := o.Define(func(ctx context.Context, args []string) error { return o.adopt(ctx, args, given) }, &cobra.Command{
 		Use:   "adopt OLD NEW",
-		Short: "Move Applications to another ApplicationSet, deleting none",
-		Long: `Deletes the ApplicationSet OLD without its Applications, and has NEW take them.
-NEW is a live ApplicationSet, or a .yaml file to apply. Shows the objects that
-would change, and asks if there are any. Exits 1 if that is not safe.`,
+		Short: "Move Applications to another ApplicationSet without deleting them",
+		Long: `Deletes the ApplicationSet OLD but keeps its Applications, so that NEW can adopt
+them. NEW is a live ApplicationSet, or a .yaml file to apply. If objects would
+change, the command shows them and prompts for confirmation. Exits 1 if the
+adoption is not safe.`,
 		Example: `  # Check that shop-ground generates every Application of shop-lower
   kubectl apl chart adopt shop-lower shop-ground --dry-run
 
-  # The same for an ApplicationSet in a file, checked by the API server
+  # Check an ApplicationSet from a file, with a server-side dry run
   kubectl apl chart adopt shop-lower shop-ground.yaml --dry-run=server`,
 		Args:              cli.ExactArgs("OLD", "NEW"),
 		ValidArgsFunction: o.completeSets,
 	})
 	f.DurationVar(&given.timeout, "timeout", 2*time.Minute, "how long to wait for each step")
-	f.AddYes("do not ask, even if objects change, are pruned or were not compared")
+	f.AddYes("do not prompt, even if objects change, are pruned or were not compared")
 	f.AcceptDataLoss()
-	f.BoolVar(&given.acceptUnread, "accept-unread-values", false, "go on although NEW does not read a value file of OLD")
+	f.BoolVar(&given.acceptUnread, "accept-unread-values", false, "continue even if NEW does not read a values file that OLD reads")
 	f.SchemaDir(&o.schemaDir)
 	o.charts.AddCache(f)
 	o.charts.AddNetwork(f, true)

@@ -103,19 +103,20 @@ func (o *chartOptions) newSet() *cobra.Command {
 	f := o.Define(run, &cobra.Command{
 		Use:   "set APP[/ENV] --revision VERSION | --unset",
 		Short: "Override the chart of an app or environment",
-		Long: `Commits the override to cicd.yaml or, for a Flight environment, to its request.
-Exits 1 and writes nothing if the new chart would fail a sync or delete data.`,
+		Long: `Commits a chart override to cicd.yaml. For a Flight environment, commits it to
+the environment's request file instead. Exits 1 and writes nothing if the new
+chart would fail to sync or would delete data.`,
 		Example: `  # Pin one environment
   kubectl apl chart set shop/dev --revision v1.1.0
 
-  # Have it follow its app, or the default, again
+  # Remove the pin, so that the app's chart or the default applies again
   kubectl apl chart set shop/dev --unset`,
 		Args:              cli.ExactArgs("APP[/ENV]"),
 		ValidArgsFunction: cli.CompleteEnvironments(o.candidates).App,
 	})
 	f.StringVar(&source.Revision, "revision", "", "tag, branch, commit or chart version")
-	f.StringVar(&source.RepoURL, "repo-url", "", "another repo; needs --revision, and --path or --chart")
-	f.StringVar(&source.Path, "path", "", "the chart's folder in a git repo")
+	f.StringVar(&source.RepoURL, "repo-url", "", "another repository; needs --revision, and --path or --chart")
+	f.StringVar(&source.Path, "path", "", "the chart's folder in a git repository")
 	f.StringVar(&source.Chart, "chart", "", "the chart's name in a Helm or OCI registry")
 	f.BoolVar(&unset, "unset", false, "remove the override")
 	return o.needsEnvironments(o.addRenderFlags(f))
@@ -184,10 +185,10 @@ func (o *chartOptions) newSync() *cobra.Command {
 	}
 	f := o.Define(run, &cobra.Command{
 		Use:   "sync [--check] [--prune]",
-		Short: "Carry charts from cicd.yaml into the Flight requests",
-		Long: `Updates the requests of Flight environments in one commit on a new branch of
-the tenants repo. Your checkout and identity.yaml are not touched.`,
-		Example: `  # Make the branch, and the text of its pull request
+		Short: "Copy chart versions from cicd.yaml to Flight environments",
+		Long: `Updates the request files of Flight environments, in one commit on a new branch
+of the tenants repository. Your checkout and identity.yaml are not changed.`,
+		Example: `  # Create the branch, and save a description for its pull request
   kubectl apl chart sync -o markdown > pull-request.md
 
   # Also remove pins that cicd.yaml does not have
@@ -195,7 +196,7 @@ the tenants repo. Your checkout and identity.yaml are not touched.`,
 		Args: cli.ExactArgs(),
 	})
 	f.BoolVar(&check, "check", false, "write nothing, and exit 1 if a request would change")
-	f.BoolVar(&prune, "prune", false, "remove pins that only a request has")
+	f.BoolVar(&prune, "prune", false, "remove pins that are not in cicd.yaml")
 	f.StringVar(&o.branch, "branch", "", "branch to create (default: chart-sync-<hash>)")
 	return o.addRenderFlags(f)
 }
@@ -232,20 +233,20 @@ func (o *chartOptions) newUpgrade() *cobra.Command {
 	}
 	f := o.Define(run, &cobra.Command{
 		Use:   "upgrade --to VERSION [--canary APP/ENV | --finish]",
-		Short: "Move the default chart, after showing what changes",
-		Long: `Renders each environment on the old and the new default chart, shows what
-differs, and commits. Exits 1 and writes nothing if one cannot be compared,
-or if the result would fail a sync or delete data.`,
+		Short: "Preview and commit an upgrade of the default chart",
+		Long: `Renders each environment with the old and the new default chart, shows the
+differences, and commits the upgrade. Exits 1 and writes nothing if an
+environment cannot be compared, would fail to sync, or would lose data.`,
 		Example: `  # Show what would change
   kubectl apl chart upgrade --to v1.1.0 --dry-run
 
-  # Try one environment first, then move the default and remove that pin
+  # Upgrade one environment first, then upgrade the default and remove the pin
   kubectl apl chart upgrade --to v1.1.0 --canary shop/dev
   kubectl apl chart upgrade --to v1.1.0 --finish`,
 		Args: cli.ExactArgs(),
 	})
 	f.StringVar(&upgrade.To, "to", "", "new revision of the default chart")
-	f.StringSliceVar(&upgrade.Canaries, "canary", nil, "pin these environments instead")
+	f.StringSliceVar(&upgrade.Canaries, "canary", nil, "upgrade only these environments, by pinning them")
 	f.Complete("canary", cli.CompleteEnvironments(o.candidates).List)
 	f.BoolVar(&upgrade.Finish, "finish", false, "also remove the environments' pins to that revision")
 	return o.needsEnvironments(o.addRenderFlags(f))

@@ -27,16 +27,17 @@ func NewCmdCollect(streams cli.Streams, env cli.Env, connection *cli.Connection)
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "collect [--repo DIR] [--push]",
 		Short: "Commit submitted custom values",
-		Long: `Validates the values sent with kubectl apl submit, and commits them. Exits 1 if
-a submission is refused or conflicts with git; the others are still committed.`,
-		Example: `  # Show what is waiting
+		Long: `Validates and commits the values that were sent with kubectl apl submit. Exits 1
+if a submission is rejected or conflicts with git. The other submissions are
+still committed.`,
+		Example: `  # Show the pending submissions
   kubectl apl collect --repo values --dry-run
 
-  # Commit it
+  # Commit the pending submissions
   kubectl apl collect --repo values`,
 		Args: cli.ExactArgs(),
 	})
-	f.StringSliceVar(&o.accept, "accept-unseen", nil, "replace these apps' custom files even if the submitter never saw them")
+	f.StringSliceVar(&o.accept, "accept-unseen", nil, "replace these apps' custom values even if the submitter has not seen the current file")
 	f.Complete("accept-unseen", cli.CompleteApps(cli.RepoApps(&o.Repo.Dir)).List)
 	f.AcceptRisks(&o.risks, "submission")
 	f.StringVar(&o.catalog, "webhook-namespace", catalog.Namespace, "namespace with the published schemas")

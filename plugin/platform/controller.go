@@ -32,19 +32,20 @@ func newCmdControllerManifests(streams cli.Streams) *cobra.Command {
 	f := c.Define(run, &cobra.Command{
 		Use:   "manifests --image IMAGE [--webhook] [--move-new]",
 		Short: "Print the manifests of apl-controller, for kubectl apply -f -",
-		Long: `Prints the objects that install apl-controller. It commits and pushes what
-apl-operator computes, so that nobody has to run reconcile.`,
+		Long: `Prints the manifests that install apl-controller. The controller commits and
+pushes the values that apl-operator computes, so you do not have to run
+reconcile yourself.`,
 		Example: `  # Install the controller
   kubectl apl controller manifests --image a.test/apl:v1 | kubectl apply -f -
 
-  # Beside apl-webhook: also publish schemas and collect submissions
+  # If apl-webhook is installed, also publish schemas and collect submissions
   kubectl apl controller manifests --image a.test/apl:v1 --webhook`,
 		Args: cli.ExactArgs(),
 	})
-	f.StringVar(&options.Image, "image", "", "image with registry and tag; the same as the webhook's (required)")
+	f.StringVar(&options.Image, "image", "", "image with registry and tag; the webhook uses the same image (required)")
 	f.StringVar(&options.GitSecret, "git-secret", manifests.DefaultGitSecret, "Secret with the URL and credentials of the values repo, as `NAMESPACE/NAME`")
-	f.StringVar(&options.WorkSizeLimit, "work-size-limit", manifests.DefaultWorkSizeLimit, "largest `SIZE` of the folder for the clone and fetched charts")
-	f.BoolVar(&options.MoveNew, "move-new", false, "also move platform apps that are still inline")
-	f.BoolVar(&options.Webhook, "webhook", false, "let it publish schemas and collect submissions; install apl-webhook first")
+	f.StringVar(&options.WorkSizeLimit, "work-size-limit", manifests.DefaultWorkSizeLimit, "maximum `SIZE` of the folder for the clone and fetched charts")
+	f.BoolVar(&options.MoveNew, "move-new", false, "also move platform apps to git that still have inline values")
+	f.BoolVar(&options.Webhook, "webhook", false, "also publish schemas and collect submissions; install apl-webhook first")
 	return c.Cmd
 }

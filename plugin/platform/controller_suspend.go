@@ -40,9 +40,10 @@ func newCmdControllerSuspend(streams cli.Streams, env cli.Env, connection *cli.C
 	}
 	f := c.Define(run, &cobra.Command{
 		Use:   "suspend [--timeout DURATION]",
-		Short: "Stop the controller's commits, and release paused apps",
-		Long: `Keeps apl-controller from committing, publishing and collecting until you resume
-it. Waits for its current round, and leaves no app paused.`,
+		Short: "Stop the controller from committing, and unpause all apps",
+		Long: `Stops apl-controller from committing, publishing schemas and collecting
+submissions until you resume it. The command waits for the current
+reconciliation to finish, and leaves no app paused.`,
 		Example: `  # Before you repair the values repo, or uninstall the controller
   kubectl apl controller suspend
 
@@ -67,11 +68,12 @@ func newCmdControllerResume(streams cli.Streams, env cli.Env, connection *cli.Co
 	c.Define(run, &cobra.Command{
 		Use:   "resume",
 		Short: "Let a suspended controller commit again",
-		Long:  "Resumes apl-controller. It commits what apl-operator has computed meanwhile.",
+		Long: `Resumes apl-controller. The controller then commits the values that apl-operator
+computed during the suspension.`,
 		Example: `  # After kubectl apl controller suspend
   kubectl apl controller resume
 
-  # Resume it, and see whether the changes have arrived
+  # Resume the controller, and check whether the changes are deployed
   kubectl apl controller resume && kubectl apl status`,
 		Args: cli.ExactArgs(),
 	})

@@ -36,9 +36,10 @@ func NewCmdExport(streams cli.Streams, env cli.Env, connection *cli.Connection) 
 	o := &exportOptions{Command: cli.NewCommand(streams, env, connection)}
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "export [APP...] [--kinds KIND,...] [--dir DIR | --repo DIR]",
-		Short: "Write live objects as they were declared",
-		Long: `Prints Argo CD or Talos objects without status and server-set fields. Exits 1
-if an object is refused, for example for a secret; the others are exported.`,
+		Short: "Export live objects as manifests without server-set fields",
+		Long: `Prints Argo CD or Talos objects without their status and server-set fields.
+Exits 1 if an object is rejected, for example because it contains a secret. The
+other objects are still exported.`,
 		Example: `  # Print the platform's Applications, ApplicationSets and AppProjects
   kubectl apl export
 
@@ -46,7 +47,7 @@ if an object is refused, for example for a secret; the others are exported.`,
   kubectl apl export --kinds AppProject --repo values`,
 		ValidArgsFunction: cli.CompleteApps(cli.ClusterApps(connection)).Apps,
 	})
-	f.StringSliceVar(&o.kinds, "kinds", nil, "kinds to export (default: all of the profile; with APP, Application)")
+	f.StringSliceVar(&o.kinds, "kinds", nil, "kinds to export (default: all kinds of the profile, or Application if you pass APP)")
 	f.Complete("kinds", o.completeKinds)
 	cli.Choice(f, &o.profile, "profile", export.Platform, "set of kinds", export.Profiles()...)
 	f.StringVar(&o.wanted.TalosCluster, "talos-cluster", "", "with --profile ichor, [NAMESPACE/]NAME of the TalosCluster")

@@ -29,8 +29,9 @@ type handoffOptions struct {
 func NewCmdHandoff(streams cli.Streams, env cli.Env, connection *cli.Connection) *cobra.Command {
 	o := &handoffOptions{Command: cli.NewCommand(streams, env, connection)}
 	long := `Patches one field so that only git manages a component, and prints the patch
-that undoes it. Exits 1 if the change is not safe, or if apl-operator would
-revert it. If another tool would, such as Flux, it warns and exits 0.
+that reverts the change. Exits 1 if the change is not safe, or if apl-operator
+would revert it. If the change would be reverted by another tool, such as Flux,
+it warns and exits 0.
 
 Components:`
 	for _, c := range handoff.Components() {

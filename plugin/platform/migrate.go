@@ -58,9 +58,9 @@ func NewCmdMigrate(streams cli.Streams, env cli.Env, connection *cli.Connection)
 	f := o.Define(o.run, &cobra.Command{
 		Use: `migrate [APP...] [--with-artifacts] [--dry-run | --push [--wait]]
   kubectl apl migrate --artifacts [APP...] [--hold]`,
-		Short: "Move live apps to managed and custom value files in git",
-		Long: `Splits each app's live values into managed and custom value files, proves that
-nothing changes, and makes one commit. Exits 1 if an app is blocked.`,
+		Short: "Move the values of live apps into values files in git",
+		Long: `Splits each app's live values into a managed and a custom values file, verifies
+that nothing changes, and makes one commit. Exits 1 if an app is blocked.`,
 		Example: `  # Show the plan for the current cluster
   kubectl apl migrate --repo values --dry-run
 
@@ -71,16 +71,16 @@ nothing changes, and makes one commit. Exits 1 if an app is blocked.`,
 	f.LiveFiles(&o.filenames)
 	f.StringVarP(&o.selector, "selector", "l", "", "move only Applications with these labels")
 	f.Accept(&o.accept, "accept-introduced", "accept keys that are managed but not live", o.candidates)
-	f.BoolVar(&o.options.Exact, "exact", false, "override introduced keys, so that nothing changes")
+	f.BoolVar(&o.options.Exact, "exact", false, "add overrides for managed keys that are not live, so that nothing changes")
 	f.BoolVar(&o.options.KeepGoing, "keep-going", false, "move the apps that are not blocked")
 	f.BoolVar(&o.options.AcceptOperator, "accept-operator", false, "push artifacts even if apl-operator is running")
 	cli.Choice(f, &o.options.Verify, "verify", migrate.VerifyValues, "what to compare", "values", "manifests", "none")
-	f.StringVar(&o.backupFile, "backup", backupAuto, "backup file for rollback, outside the repo; or auto, or none")
+	f.StringVar(&o.backupFile, "backup", backupAuto, "backup file for rollback, outside the repository; can also be auto or none")
 	f.BoolVar(&o.options.WithArtifacts, "with-artifacts", false, "also move the -artifacts releases, as apps")
-	f.BoolVar(&o.all, "all", false, "also commit settings, and artifacts as one file each")
+	f.BoolVar(&o.all, "all", false, "also commit the settings, and one file for each object of the -artifacts releases")
 	f.BoolVar(&o.artifacts, "artifacts", false, "hand the objects of -artifacts Applications over to git, in the cluster")
 	f.Mark(cli.ExcludesCharts, "artifacts")
-	f.BoolVar(&o.handover.HoldOnly, "hold", false, "with --artifacts, before the push: stop auto-sync")
+	f.BoolVar(&o.handover.HoldOnly, "hold", false, "with --artifacts, disable auto-sync before you push")
 	f.DurationVar(&o.handover.Timeout, "timeout", adoptTime, "with --wait or --artifacts, how long to wait for Argo CD")
 	f.ValuesRepo(&o.options.ValuesRepoURL, &o.options.ValuesRevision)
 	f.RootApp(&o.options.RootApp)
@@ -89,7 +89,7 @@ nothing changes, and makes one commit. Exits 1 if an app is blocked.`,
 	o.objects.Add(f)
 	f.AddPush()
 	f.AddWait()
-	f.BoolVar(&o.fixRootApp, "fix-root-app", false, "before --push, keep the root app of an old Argo CD from stalling")
+	f.BoolVar(&o.fixRootApp, "fix-root-app", false, "with --push, configure an old Argo CD so that the root app does not stall; this restarts Argo CD")
 	f.AddYes("move even if the root app will stall")
 	f.WritesRepo()
 	f.AddDryRun("server")

@@ -23,9 +23,10 @@ func NewCmdRecord(streams cli.Streams, env cli.Env, connection *cli.Connection) 
 	o := &recordOptions{Command: cli.NewCommand(streams, env, connection)}
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "record DIR",
-		Short: "Save what a plan or a preview needs of a cluster",
-		Long: `Saves the Applications and facts about the cluster, for -f DIR of other
-commands. Secrets are masked, and an app with a mask cannot be moved.`,
+		Short: "Save cluster data for offline plans and previews",
+		Long: `Saves the Applications and information about the cluster to a folder, which
+other commands read with -f DIR. Secrets are masked. An app that has a masked
+value cannot be migrated from the recording.`,
 		Example: `  # Record for CI or a bug report
   kubectl apl record recording
 
@@ -35,7 +36,7 @@ commands. Secrets are masked, and an app with a mask cannot be moved.`,
 		ValidArgsFunction: cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs),
 	})
 	f.BoolVar(&o.withSecrets, "with-secrets", false, "do not mask secrets; never commit or share the result")
-	f.BoolVar(&o.outsideGit, "outside-git", false, "leave out the Applications that git has; enough for diff --base and validate")
+	f.BoolVar(&o.outsideGit, "outside-git", false, "save only the Applications that are not in git, which is enough for diff --base and validate")
 	return o.Cmd
 }
 

@@ -36,8 +36,9 @@ func NewCmdRemove(streams cli.Streams, env cli.Env, connection *cli.Connection) 
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "remove APP [--orphan] [--yes]",
 		Short: "Delete a disabled app and its resources",
-		Long: `Deletes an Application whose file is gone from git, with its resources, after
-asking. Exits 1 if git, the settings or apl-operator would create it again.`,
+		Long: `Deletes an Application and its resources after its file was removed from git.
+The command prompts for confirmation first. Exits 1 if git, the platform
+settings or apl-operator would create the Application again.`,
 		Example: `  # Show what would be deleted
   kubectl apl remove harbor/harbor --repo values --dry-run
 
@@ -47,10 +48,10 @@ asking. Exits 1 if git, the settings or apl-operator would create it again.`,
 		ValidArgsFunction: cli.CompleteApps(cli.WithoutFile(&o.Repo.Dir, cli.ClusterApps(connection))).App,
 	})
 	f.BoolVar(&o.options.Orphan, "orphan", false, "keep the app's resources")
-	f.AddYes("do not ask, unless data is deleted")
+	f.AddYes("do not prompt, unless data would be deleted")
 	f.AcceptDataLoss()
-	f.BoolVar(&o.options.AcceptOperator, "accept-operator", false, "continue even if apl-operator may create it again")
-	f.DurationVar(&o.timeout, "timeout", 5*time.Minute, "how long to wait until it is gone; 0 does not wait")
+	f.BoolVar(&o.options.AcceptOperator, "accept-operator", false, "continue even if apl-operator may recreate the app")
+	f.DurationVar(&o.timeout, "timeout", 5*time.Minute, "how long to wait for the deletion; 0 means do not wait")
 	f.Releases(&o.releases)
 	f.RootApp(&o.options.RootApp)
 	f.ReadsRepo()

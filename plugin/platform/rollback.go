@@ -43,28 +43,29 @@ func NewCmdRollback(streams cli.Streams, env cli.Env, connection *cli.Connection
 	f := o.Define(o.run, &cobra.Command{
 		Use: `rollback [APP...] --push [-f BACKUP] [--yes]
   kubectl apl rollback [APP...] -f BACKUP | --list`,
-		Short: "Take moved apps back to inline values",
-		Long: `Removes the apps' files from git and hands the apps back to apl-operator, or
-restores a backup; no resource is deleted. Exits 1 if an app is refused, or
-cannot sync its inline values.`,
-		Example: `  # Take all moved apps back, without asking
+		Short: "Reverse the move to git (to revert a change, use undo)",
+		Long: `Reverses the move to git. To revert a change, use kubectl apl undo instead.
+Removes the apps' files from git, and returns the apps to apl-operator or
+restores them from a backup. No resource is deleted. Exits 1 if an app cannot be
+rolled back, or cannot sync its inline values.`,
+		Example: `  # Roll back all moved apps without prompting
   kubectl apl rollback --push --yes --repo values
 
-  # Show the steps for two apps of a backup, checked by the API server
+  # Preview restoring two apps from a backup, with a server-side dry run
   kubectl apl rollback argocd/argocd harbor/harbor -f backup.yaml --push \
     --repo values --dry-run=server`,
 		ValidArgsFunction: cli.CompleteApps(o.candidates).Apps,
 	})
-	f.StringSliceVarP(&o.filenames, "filename", "f", nil, "backup of migrate, or Applications saved with kubectl get; or -")
+	f.StringSliceVarP(&o.filenames, "filename", "f", nil, "backup written by migrate, or Applications saved with kubectl get; - reads standard input")
 	f.BoolVar(&o.Push, "push", false, "push first, wait for the root app, then change the cluster")
-	f.AddYes("do not ask before a push")
+	f.AddYes("do not prompt before pushing")
 	f.AcceptDataLoss()
 	f.Duration("timeout", cli.WaitTime, "with --push, how long to wait for the root app")
-	f.StringSliceVar(&o.options.Downgrade, "allow-downgrade", nil, "apps that may go back to an older chart")
+	f.StringSliceVar(&o.options.Downgrade, "allow-downgrade", nil, "apps that may be downgraded to an older chart")
 	f.Complete("allow-downgrade", cli.CompleteApps(o.candidates).List)
-	f.BoolVar(&o.options.OnlyArtifacts, "artifacts", false, "take back only the -artifacts releases")
+	f.BoolVar(&o.options.OnlyArtifacts, "artifacts", false, "roll back only the -artifacts releases")
 	f.BoolVar(&o.list, "list", false, "list the backups in the default folder")
-	f.BoolVar(&o.clusterOnly, "cluster-only", false, "leave the values repo alone")
+	f.BoolVar(&o.clusterOnly, "cluster-only", false, "do not change the values repo")
 	f.StringVar(&o.options.RootApp, "root-app", "", "Application that syncs the files (default: from the backup)")
 	f.StringVar(&o.options.Manager, "field-manager", "", "owner of the restored spec.source (default: its old owner)")
 	f.BoolVar(&o.options.Force, "force", false, "discard changes made since the migration")

@@ -51,8 +51,9 @@ func NewCmdRun(streams cli.Streams, env cli.Env, connection *cli.Connection) *co
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "run INSTANCE --image IMAGE -- COMMAND...\n  kubectl apl run INSTANCE --runbook NAME",
 		Short: "Run a command or a runbook as an Operation",
-		Long: `Creates an Operation on an ApplicationInstance in namespace -n, follows its log,
-and exits with its code. Ctrl-C stops it; no shell sees the arguments.`,
+		Long: `Creates an Operation on an ApplicationInstance in the namespace given with -n,
+streams its log, and exits with its exit code. Ctrl-C stops the Operation. The
+arguments are not interpreted by a shell.`,
 		Example: `  # Run a command
   kubectl apl run cluster-ops -n ops --image busybox -- df -h
 
@@ -61,13 +62,13 @@ and exits with its code. Ctrl-C stops it; no shell sees the arguments.`,
 		ValidArgsFunction: o.completeInstance,
 	})
 	f.StringVar(&o.image, "image", "", "container image of the command")
-	f.StringArrayVar(&o.variables, "env", nil, "NAME=VALUE; it is stored in the Operation")
-	f.Int64Var(&o.user, "run-as-user", 0, "user ID; else the image's, or 65532 if restricted")
-	f.DurationVar(&o.timeout, "timeout", 0, "stop the command after this long; 0 never does")
+	f.StringArrayVar(&o.variables, "env", nil, "environment variable as NAME=VALUE, which is stored in the Operation")
+	f.Int64Var(&o.user, "run-as-user", 0, "user ID (default: the image's user, or 65532 in a restricted namespace)")
+	f.DurationVar(&o.timeout, "timeout", 0, "stop the command after this long; 0 means no limit")
 	f.StringVar(&o.runbook, "runbook", "", "WorkflowTemplate to run")
 	f.StringArrayVar(&o.parameters, "param", nil, "NAME=VALUE for the runbook")
-	f.StringVar(&o.account, "service-account", "", "run as this one (default "+instances.DefaultServiceAccount+")")
-	f.DurationVar(&o.startTimeout, "start-timeout", 5*time.Minute, "give up if nothing runs by then")
+	f.StringVar(&o.account, "service-account", "", "service account to run as (default "+instances.DefaultServiceAccount+")")
+	f.DurationVar(&o.startTimeout, "start-timeout", 5*time.Minute, "how long to wait for the Operation to start")
 	f.AddDryRun("server")
 	f.Output("yaml", "json")
 	f.Lookup("output").Usage = "format of a dry run's Operation: yaml, json"

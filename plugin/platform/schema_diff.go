@@ -44,11 +44,12 @@ func NewCmdSchemaDiff(streams cli.Streams, env cli.Env) *cobra.Command {
 	o := &schemaDiffOptions{Command: cli.NewCommand(streams, env, nil)}
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "diff OLD NEW [--repo DIR] [--app APP]",
-		Short: "Compare the values that two versions of a chart take",
-		Long: `Lists the keys that change between two charts, and the values that this breaks.
-A chart is a folder, a .tgz, NAME@VERSION, or oci://HOST/PATH/NAME@VERSION.
-A new schema that does not compile exits 1, unless you pass --fail-on=never.`,
-		Example: `  # What an upgrade does, as a comment for a pull request
+		Short: "Compare the values that two versions of a chart accept",
+		Long: `Lists the keys that differ between two charts, and which of your values would
+break. A chart is a folder, a .tgz, NAME@VERSION, or
+oci://HOST/PATH/NAME@VERSION.
+Exits 1 if the new schema does not compile, unless you pass --fail-on=never.`,
+		Example: `  # Describe an upgrade in a comment for a pull request
   kubectl apl schema diff old/charts/wiki new/charts/wiki --repo values \
     -o markdown
 

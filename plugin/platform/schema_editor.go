@@ -20,13 +20,13 @@ func newCmdSchemaEditor(streams cli.Streams, env cli.Env) *cobra.Command {
 	o := &schemaEditorOptions{Command: cli.NewCommand(streams, env, nil)}
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "editor [APP...] [--vscode]",
-		Short: "Write schemas of the custom files, for your editor",
-		Long: `Writes a JSON schema for each custom file and .apl.yaml to .apl-editor/, which
-git ignores, and prints or writes the setting for yaml-language-server.`,
-		Example: `  # Write all schemas; with --vscode, also the setting of VS Code
+		Short: "Write schemas of the custom values files, for your editor",
+		Long: `Writes JSON schemas for .apl.yaml and each custom values file to .apl-editor/,
+which git ignores. Also prints or writes the setting for yaml-language-server.`,
+		Example: `  # Write all schemas; add --vscode to configure VS Code as well
   kubectl apl schema editor --repo values --charts apl-core
 
-  # Update one, and print only the setting
+  # Update the schema of one app, and print only the setting
   kubectl apl schema editor docs/wiki --repo values --charts apl-core -o json`,
 		ValidArgsFunction: cli.CompleteApps(cli.RepoApps(&o.Repo.Dir)).Apps,
 	})

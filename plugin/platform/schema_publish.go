@@ -29,8 +29,9 @@ func NewCmdSchemaPublish(streams cli.Streams, env cli.Env, connection *cli.Conne
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "publish [--charts DIR] [--repo DIR] [-n NAMESPACE]",
 		Short: "Publish the charts' schemas to the cluster, for apl-webhook",
-		Long: `Stores each chart's schema and defaults in ConfigMaps of apl-webhook's
-namespace (-n); run it after each upgrade. Exits 1 if something is left out.`,
+		Long: `Stores each chart's schema and default values in ConfigMaps in the namespace of
+apl-webhook (-n). Run this command after each upgrade. Exits 1 if something
+could not be published.`,
 		Example: `  # Show what would be published, offline
   kubectl apl schema publish -f applications.yaml --charts apl-core --dry-run
 
@@ -39,8 +40,8 @@ namespace (-n); run it after each upgrade. Exits 1 if something is left out.`,
     --repo values -o yaml`,
 		Args: cli.ExactArgs(),
 	})
-	f.Dir(&o.Repo.Dir, "repo", "publish this repo's managed values, not the operator's, and its .apl.yaml")
-	f.BoolVar(&o.prune, "prune", true, "delete what no Application uses any more")
+	f.Dir(&o.Repo.Dir, "repo", "publish .apl.yaml and the managed values from this repository, instead of apl-operator's values")
+	f.BoolVar(&o.prune, "prune", true, "delete the schemas that no Application uses any more")
 	f.LiveFiles(&o.filenames)
 	o.charts.Add(f, false)
 	f.AddDryRun("server")

@@ -29,9 +29,10 @@ func NewCmdSettingsMigrate(streams cli.Streams, env cli.Env) *cobra.Command {
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "migrate [--repo DIR] [--releases FILE]",
 		Short: "Merge env/apps into env/settings/apps.yaml",
-		Long: `Commits the settings of all apps as one file, and exits 1 if that is refused.
-env/apps stays: a platform that reads only that folder would delete its apps.`,
-		Example: `  # Show the plan, and where _rawValues go
+		Long: `Commits the settings of all apps as one file. Exits 1 if a check fails.
+env/apps is kept by default, because a platform that reads only that folder
+would otherwise delete its apps.`,
+		Example: `  # Show the plan, including where _rawValues are moved
   kubectl apl settings migrate --repo values --dry-run
 
   # Remove env/apps too, once the platform reads the new file
@@ -42,7 +43,7 @@ env/apps stays: a platform that reads only that folder would delete its apps.`,
 	f.BoolVar(&o.options.FlagsOnly, "flags-only", false, "keep only the settings that enable something")
 	f.BoolVar(&o.options.RemoveEnvApps, "remove-env-apps", false, "remove env/apps in the same commit")
 	f.BoolVar(&o.options.PlatformReads, "platform-reads-apps-yaml", false, "confirm that the platform reads the new file")
-	cli.Choice(f, &o.options.Prefer, "prefer", settings.Neither, "which wins if both were edited", settings.Sides()...)
+	cli.Choice(f, &o.options.Prefer, "prefer", settings.Neither, "which one to keep if both were edited", settings.Sides()...)
 	f.Releases(&o.releases)
 	f.WritesRepo()
 	f.AddDryRun()

@@ -34,13 +34,14 @@ func NewCmdStatus(streams cli.Streams, env cli.Env, connection *cli.Connection) 
 	o := &statusOptions{Command: cli.NewCommand(streams, env, connection)}
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "status [APP...] [--repo DIR] [--watch | -f FILE]\n  kubectl apl status [APP...] --contexts A,B | --all-contexts",
-		Short: "Show each app's stage in the move, and the next step",
-		Long: `Shows each app's stage, its managed/custom keys, its drift from the repo, its
-sync and health, and the state of apl-controller. Exits 1 if action is needed.`,
-		Example: `  # All apps
+		Short: "Show the migration stage of each app, and the next step",
+		Long: `Shows each app's migration stage, its number of managed and custom keys, its
+drift from git, and its sync and health status. Also shows the state of
+apl-controller. Exits 1 if you need to take action.`,
+		Example: `  # Show all apps
   kubectl apl status --repo values
 
-  # One app, with the reason for its stage
+  # Show one app, with the reason for its stage
   kubectl apl status docs/wiki --repo values -o wide`,
 		ValidArgsFunction: cli.CompleteApps(cli.ClusterApps(connection), cli.RepoApps(&o.Repo.Dir)).Apps,
 	})

@@ -45,23 +45,24 @@ func NewCmdSubmit(streams cli.Streams, env cli.Env, connection *cli.Connection) 
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "submit APP (--current | -f FILE [--wait])",
 		Short: "Submit custom values without access to git",
-		Long: `Sends an app's whole custom file to the cluster, where apl-controller or kubectl
-apl collect commits it. Exits 1 if the values are refused or conflict with git.`,
-		Example: `  # Read the current custom file
+		Long: `Sends an app's complete custom values file to the cluster. apl-controller or
+kubectl apl collect then commits the file. Exits 1 if the values are rejected or
+conflict with git.`,
+		Example: `  # Download the current custom values file
   kubectl apl submit harbor/harbor --current > values.custom.yaml
 
-  # Submit it after editing, and wait for the commit
+  # Submit the file after editing it, and wait for the commit
   kubectl apl submit harbor/harbor -f values.custom.yaml --wait`,
 		Args:              cli.ExactArgs("APP"),
 		ValidArgsFunction: cli.CompleteApps(cli.RepoApps(&o.Repo.Dir), cli.ClusterApps(connection)).App,
 	})
 	f.StringVarP(&o.filename, "filename", "f", "", "file with the custom values, or -")
 	_ = o.Cmd.MarkFlagFilename("filename", "yaml", "yml") // the flag exists
-	f.BoolVar(&o.current, "current", false, "print the app's current custom file, with a comment that names its version")
+	f.BoolVar(&o.current, "current", false, "print the app's current custom values file, with its version in a comment")
 	f.Mark(cli.ExcludesRepo, "current")
-	f.Bool("wait", false, "wait until the values are committed or refused")
+	f.Bool("wait", false, "wait until the values are committed or rejected")
 	f.Duration("timeout", cli.WaitTime, "with --wait, how long to wait")
-	f.Dir(&o.Repo.Dir, "repo", "clone that the values are based on, in place of --current")
+	f.Dir(&o.Repo.Dir, "repo", "clone that the values are based on, if you did not use --current")
 	f.BoolVar(&o.request.Replace, "replace", false, "replace someone else's pending submission")
 	f.AddDryRun("server")
 	f.Output("text", "yaml", "json", "wide")

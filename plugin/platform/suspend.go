@@ -37,18 +37,19 @@ func NewCmdSuspend(streams cli.Streams, env cli.Env, connection *cli.Connection)
 	f := c.Define(run, &cobra.Command{
 		Use:   "suspend APP [--for DURATION] [-m REASON]",
 		Short: "Stop Argo CD from syncing an app, for maintenance",
-		Long: `Makes Argo CD leave an app alone, so that you can scale or change its objects.
-No commit, upgrade, restart or rollback ends that; only resume does.`,
+		Long: `Stops Argo CD from syncing an app, so that you can scale or change its objects
+by hand. The app stays suspended until you run kubectl apl resume, even after a
+commit, an upgrade, a restart or a rollback.`,
 		Example: `  # Before you scale the app down to restore its database
   kubectl apl suspend harbor/harbor -m 'Restore the database'
 
-  # Let status and the alert call it overdue only after four hours
+  # Report the suspension as overdue only after four hours
   kubectl apl suspend harbor/harbor --for 4h`,
 		Args:              cli.ExactArgs("APP"),
 		ValidArgsFunction: cli.CompleteApps(cli.ClusterApps(connection)).App,
 	})
-	f.DurationVar(&duration, "for", time.Hour, "when the suspension counts as overdue; it does not end then")
-	f.StringVarP(&reason, "message", "m", "", "why you suspend the app, for status")
+	f.DurationVar(&duration, "for", time.Hour, "report the suspension as overdue after this long; the app is not resumed automatically")
+	f.StringVarP(&reason, "message", "m", "", "reason for the suspension, shown by status")
 	return c.Cmd
 }
 
@@ -82,8 +83,8 @@ func NewCmdResume(streams cli.Streams, env cli.Env, connection *cli.Connection) 
 	f := c.Define(run, &cobra.Command{
 		Use:   "resume APP",
 		Short: "Let Argo CD sync a suspended app again",
-		Long: `Ends a suspension. It first waits until the root app has applied the app's file,
-so that new values are not synced on an old chart.`,
+		Long: `Resumes a suspended app. The command first waits until the root app has applied
+the app's Application file, so that new values are not synced with an old chart.`,
 		Example: `  # After the maintenance
   kubectl apl resume harbor/harbor
 

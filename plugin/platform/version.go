@@ -40,11 +40,11 @@ func NewCmdVersion(streams cli.Streams, env cli.Env) *cobra.Command {
 	c.Define(run, &cobra.Command{
 		Use:   "version",
 		Short: "Print the versions of the plugin and its libraries",
-		Long:  "Prints the plugin's version, and the Helm versions that its proofs hold for.",
-		Example: `  # All versions
+		Long:  `Prints the plugin's version, and the Helm versions that it renders charts with.`,
+		Example: `  # Print all versions
   kubectl apl version
 
-  # The version alone, for a script
+  # Print only the plugin's version, for a script
   kubectl apl version -o json | jq -r .version`,
 		Args: cli.ExactArgs(),
 	}).Output("text", "json", "yaml")

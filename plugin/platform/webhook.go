@@ -42,21 +42,22 @@ func NewCmdWebhookManifests(streams cli.Streams) *cobra.Command {
 	f := c.Define(run, &cobra.Command{
 		Use:   "manifests [--mode MODE] (--image IMAGE | --policy)",
 		Short: "Print the manifests of apl-webhook, for kubectl apply -f -",
-		Long: `Prints the objects that install apl-webhook. It denies bad Applications, unless
---mode is warn or audit. Submissions are enforced in every mode.`,
+		Long: `Prints the manifests that install apl-webhook. The webhook rejects invalid
+Applications, unless --mode is warn or audit. Invalid submissions are rejected
+in every mode.`,
 		Example: `  # Install the webhook
   kubectl apl webhook manifests --image a.test/apl:v1 | kubectl apply -f -
 
-  # Enforce the order of value files without a webhook
+  # Enforce the order of values files without a webhook
   kubectl apl webhook manifests --policy | kubectl apply -f -`,
 		Args: cli.ExactArgs(),
 	})
-	f.StringVar(&options.Mode, "mode", config.Modes()[0], "what a violation in an Application does: "+strings.Join(config.Modes(), ", "))
+	f.StringVar(&options.Mode, "mode", config.Modes()[0], "how to handle an invalid Application: "+strings.Join(config.Modes(), ", "))
 	f.Complete("mode", cobra.FixedCompletions(config.Modes(), cobra.ShellCompDirectiveNoFileComp))
 	f.StringVar(&options.Image, "image", "", "image with registry and tag, as pushed by make image")
 	f.BoolVar(&options.CertManager, "cert-manager", false, "have cert-manager issue the certificate")
 	f.BoolVar(&options.Policy, "policy", false, "print a ValidatingAdmissionPolicy instead")
-	f.BoolVar(&options.Instances, "instances", false, "add ApplicationInstance and Operation, which are enforced in every mode")
-	cli.Choice(f, &options.Helm, "helm", "auto", "Helm version; auto is the one that schema publish found", "auto", "3", "4")
+	f.BoolVar(&options.Instances, "instances", false, "add ApplicationInstance and Operation, whose rules are enforced in every mode")
+	cli.Choice(f, &options.Helm, "helm", "auto", "Helm version; auto selects the version that schema publish found", "auto", "3", "4")
 	return c.Cmd
 }

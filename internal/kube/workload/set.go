@@ -57,34 +57,34 @@ type edit struct {
 func Subcommands() []Subcommand {
 	isEntry := func(text string) bool { return strings.Contains(text, "=") || strings.HasSuffix(text, "-") }
 	return []Subcommand{{
-		Name: "resources", Arguments: "[-c NAME] --limits=... --requests=...", Short: "Set --limits=memory=2Gi or --requests=cpu=100m; 0 removes",
+		Name: "resources", Arguments: "[-c NAME] --limits=... --requests=...", Short: "Set resource limits and requests; a value of 0 removes one",
 		Example: "deployment/wiki --limits=memory=2Gi", Flags: []string{"container", "limits", "requests"},
 		AppSettings: []string{"resources"}, field: resources, parse: parseResources,
 	}, {
-		Name: "env", Arguments: "[-c NAME] NAME=VALUE... NAME-...", Short: "Set NAME=VALUE or --from-secret NAME=SECRET/KEY; NAME- removes",
+		Name: "env", Arguments: "[-c NAME] NAME=VALUE... NAME-...", Short: "Set environment variables (NAME=VALUE) or remove them (NAME-)",
 		Example: "deployment/wiki LOG_LEVEL=debug", Flags: []string{"container", "env", "from-secret"},
 		field: env, isArgument: isEntry, parse: parseVariables,
 	}, {
-		Name: "image", Arguments: "CONTAINER=IMAGE...", Short: "Set CONTAINER=IMAGE, or IMAGE=TAG wherever the image runs",
+		Name: "image", Arguments: "CONTAINER=IMAGE...", Short: "Set an image (CONTAINER=IMAGE) or an image's tag (IMAGE=TAG)",
 		Example: "deployment/wiki wiki=registry.example.com/wiki:2.1", Flags: []string{"from"},
 		field: image, isArgument: isEntry, parse: parseImages,
 	}, {
-		Name: "registry", Arguments: "OLD=NEW...", Short: "Move the images below OLD to a mirror: OLD=NEW",
+		Name: "registry", Arguments: "OLD=NEW...", Short: "Pull images from a mirror instead of a registry (OLD=NEW)",
 		Example: "wiki docker.io=mirror.example.com/hub", isArgument: isEntry, parse: parseMirrors,
 	}, {
-		Name: "replicas", Arguments: "COUNT", Short: "Set the number of pods: COUNT", Example: "deployment/wiki 3",
+		Name: "replicas", Arguments: "COUNT", Short: "Set the number of replicas", Example: "deployment/wiki 3",
 		Flags: []string{"replicas"}, AppSettings: []string{"replicas", "autoscaling"}, field: replicas, parse: parseReplicas,
 		isArgument: func(text string) bool { return strings.Trim(text, "0123456789") == "" },
 	}, {
-		Name: "node-selector", Arguments: "KEY=VALUE... KEY-...", Short: "Choose the nodes by a label: KEY=VALUE; KEY- removes",
+		Name: "node-selector", Arguments: "KEY=VALUE... KEY-...", Short: "Set a node selector (KEY=VALUE) or remove it (KEY-)",
 		Example: "--all pool=infra --keep-going", Setting: "otomi.nodeSelector",
 		field: nodeSelector, isArgument: isEntry, parse: parseEntries(validation.IsValidLabelValue),
 	}, {
-		Name: "toleration", Arguments: "KEY[=VALUE]:EFFECT[-]...", Short: "Tolerate a taint: KEY[=VALUE]:EFFECT; a trailing - removes",
+		Name: "toleration", Arguments: "KEY[=VALUE]:EFFECT[-]...", Short: "Add a toleration (KEY[=VALUE]:EFFECT); append - to remove it",
 		Example: "wiki dedicated=infra:NoSchedule", field: tolerations, parse: parseTolerations,
 		isArgument: func(text string) bool { return isEntry(text) || strings.Contains(text, ":") },
 	}, {
-		Name: "pod-annotation", Arguments: "KEY=VALUE... KEY-...", Short: "Annotate the pods: KEY=VALUE; KEY- removes",
+		Name: "pod-annotation", Arguments: "KEY=VALUE... KEY-...", Short: "Set a pod annotation (KEY=VALUE) or remove it (KEY-)",
 		Example: "deployment/wiki example.com/owner=docs", field: annotations, isArgument: isEntry,
 		parse: parseEntries(func(string) []string { return nil }),
 	}}
