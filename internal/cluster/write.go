@@ -23,11 +23,14 @@ var (
 	ErrRefused = errors.New("rejected by the API server")
 )
 
-// Operation is one operation of a JSON patch (RFC 6902). If a test operation fails, the whole patch is rejected.
+// Operation is one operation of a JSON patch (RFC 6902). If a `test` operation fails, the whole patch is rejected.
 type Operation struct {
-	Op    string `json:"op"`
-	Path  string `json:"path"`
-	Value any    `json:"value,omitempty"`
+	// Op is the type of the operation, such as `test`, `add` or `remove`.
+	Op string `json:"op"`
+	// Path is the JSON pointer to the field.
+	Path string `json:"path"`
+	// Value is the value to test for or to write. It is omitted for the operation `remove`.
+	Value any `json:"value,omitempty"`
 }
 
 // Pointer returns the JSON pointer (RFC 6901) for a path of keys.

@@ -12,19 +12,26 @@ import (
 // maxClusters limits how many clusters are read, and have their Applications in memory, at once.
 const maxClusters = 16
 
-// ClusterStatus is the status of one cluster, or the error that kept it from being read.
+// ClusterStatus is the status of one cluster. It has either `status` or `error`.
 type ClusterStatus struct {
-	Context string         `json:"context"`
-	Status  *status.Report `json:"status,omitempty"`
-	Error   string         `json:"error,omitempty"`
-	Next    finding.Advice `json:"next"`
+	// Context is the name of the kubeconfig context.
+	Context string `json:"context"`
+	// Status is the status of the cluster's apps.
+	Status *status.Report `json:"status,omitempty"`
+	// Error says why the command could not read the cluster.
+	Error string `json:"error,omitempty"`
+	// Next is advice on what to do next.
+	Next finding.Advice `json:"next"`
 }
 
-// Fleet is the status of several clusters. Its JSON fields are public output.
+// Fleet is the status of several clusters.
 type Fleet struct {
-	APIVersion string          `json:"apiVersion"`
-	Kind       string          `json:"kind"`
-	Clusters   []ClusterStatus `json:"clusters"`
+	// APIVersion is always `kubectl-apl/v1`.
+	APIVersion string `json:"apiVersion"`
+	// Kind is always `FleetStatusReport`.
+	Kind string `json:"kind"`
+	// Clusters has one entry for each kubeconfig context.
+	Clusters []ClusterStatus `json:"clusters"`
 }
 
 // ReadFleet calls read for the contexts in parallel, and keeps their order. It fails only if ctx ends.

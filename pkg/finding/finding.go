@@ -18,19 +18,28 @@ const (
 	Error   Severity = "error"
 )
 
-// Finding is one result of a check. Message and Next never contain a secret's value. File is relative to the root of
-// the values repo, or names another input. Line and Column start at 1; 0 means unknown. Path is a location in the
-// values or object, in the format of values.Path.
+// Finding is a problem or a note that a check has found. A finding never contains the value of a secret.
 type Finding struct {
-	Rule     string   `json:"rule"`
+	// Rule is the id of the rule. `kubectl apl explain RULE` describes the rule.
+	Rule string `json:"rule"`
+	// Severity says how serious the finding is.
 	Severity Severity `json:"severity"`
-	App      string   `json:"app,omitempty"`
-	File     string   `json:"file,omitempty"`
-	Line     int      `json:"line,omitempty"`
-	Column   int      `json:"column,omitempty"`
-	Path     string   `json:"path,omitempty"`
-	Message  string   `json:"message"`
-	Next     Advice   `json:"next,omitempty"`
+	// App is the name of the app that the finding is about.
+	App string `json:"app,omitempty"`
+	// File is the path of the file, relative to the root of the repository, or the name of another input.
+	File string `json:"file,omitempty"`
+	// Line is the line in the file, counted from 1. It is omitted if the line is unknown.
+	Line int `json:"line,omitempty"`
+	// Column is the column in the line, counted from 1. It is omitted if the column is unknown.
+	Column int `json:"column,omitempty"`
+	// Path is the key of the value or the field of the object that the finding is about.
+	//
+	// It has the format of values.Path.
+	Path string `json:"path,omitempty"`
+	// Message describes the problem.
+	Message string `json:"message"`
+	// Next is advice on what to do next.
+	Next Advice `json:"next,omitempty"`
 	// Identity is a digest of the object and the field that the finding is about, or zero. It tells old findings from new ones.
 	Identity [sha256.Size]byte `json:"-"`
 	// OtherFile is the file that File conflicts with, as when both define one object, or "".

@@ -31,32 +31,44 @@ type Run struct {
 	FailOn FailOn
 }
 
-// Report is the result of a run of checks. docs/schema/validation-report.schema.json describes its JSON.
+// Report is the result of a run of checks.
+//
+// docs/schema/validation-report.schema.json describes its JSON.
 type Report struct {
-	APIVersion string    `json:"apiVersion"`
-	Kind       string    `json:"kind"`
-	Findings   []Finding `json:"findings"`
-	Summary    Summary   `json:"summary"`
-	Run        Run       `json:"-"`
+	// APIVersion is always `kubectl-apl/v1`.
+	APIVersion string `json:"apiVersion"`
+	// Kind is always `ValidationReport`.
+	Kind string `json:"kind"`
+	// Findings lists the problems and notes that the checks have found.
+	Findings []Finding `json:"findings"`
+	// Summary counts the findings, and the apps and files that were checked.
+	Summary Summary `json:"summary"`
+	Run     Run     `json:"-"`
 }
 
 // Summary counts the findings, and the apps and files that were checked.
 type Summary struct {
-	Errors   int `json:"errors"`
+	// Errors is the number of findings with the severity `error`.
+	Errors int `json:"errors"`
+	// Warnings is the number of findings with the severity `warning`.
 	Warnings int `json:"warnings"`
-	Infos    int `json:"infos"`
-	Apps     int `json:"apps"`
-	Files    int `json:"files"`
-	// Rendered counts the apps whose chart was run, also if it failed.
+	// Infos is the number of findings with the severity `info`.
+	Infos int `json:"infos"`
+	// Apps is the number of apps that were checked.
+	Apps int `json:"apps"`
+	// Files is the number of files that were checked.
+	Files int `json:"files"`
+	// Rendered is the number of apps whose chart was run, including the apps that failed to render.
 	Rendered int `json:"rendered,omitempty"`
-	// Objects is nil if no object was rendered or read from a manifest.
+	// Objects counts the validated objects. It is omitted if no object was rendered or read from a manifest.
 	Objects *Objects `json:"objects,omitempty"`
 }
 
-// Objects counts Kubernetes objects by whether they were checked as an API server would.
+// Objects counts Kubernetes objects by whether the plugin could validate them as an API server does.
 type Objects struct {
+	// Checked is the number of objects that were validated.
 	Checked int `json:"checked"`
-	// Unchecked counts by reason the objects that were not checked, or only in part.
+	// Unchecked counts the objects that were not fully validated. Each key is a reason, and its value is a number of objects.
 	Unchecked map[string]int `json:"unchecked,omitempty"`
 }
 

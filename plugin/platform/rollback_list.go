@@ -19,12 +19,26 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
-// listedBackup is an entry of rollback --list. Error is set if the file cannot be used.
+// backupList lists the backups that `rollback` can restore.
+type backupList struct {
+	// APIVersion is always `kubectl-apl/v1`.
+	APIVersion string `json:"apiVersion"`
+	// Backups has one entry for each backup file, newest first.
+	Backups []listedBackup `json:"backups"`
+	// Kind is always `BackupList`.
+	Kind string `json:"kind"`
+}
+
+// listedBackup is a file to which `migrate` has backed up the live Applications.
 type listedBackup struct {
-	File    string    `json:"file"`
+	// File is the path of the file.
+	File string `json:"file"`
+	// Written is the time at which the file was last modified.
 	Written time.Time `json:"written"`
-	Apps    []string  `json:"apps"`
-	Error   string    `json:"error,omitempty"`
+	// Apps lists the apps in the backup.
+	Apps []string `json:"apps"`
+	// Error says why the file cannot be used.
+	Error string `json:"error,omitempty"`
 }
 
 // listBackups prints each backup that contains all named apps, newest first. It looks in the user's state folder.
@@ -63,7 +77,7 @@ func (o *rollbackOptions) listBackups(apps []string) error {
 		table.Row(b.Written.Format("2006-01-02 15:04Z"), content, filepath.Base(b.File))
 	}
 	r := &report.Report{Verdict: finding.Count(len(list), "backup") + " in " + dir, Groups: report.NonEmpty(table)}
-	return o.Finish(r, map[string]any{"apiVersion": "kubectl-apl/v1", "kind": "BackupList", "backups": list}, false, did)
+	return o.Finish(r, backupList{APIVersion: finding.APIVersion, Kind: "BackupList", Backups: list}, false, did)
 }
 
 // read fills in b.Apps, and returns the IDs of those apps.

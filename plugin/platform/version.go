@@ -13,20 +13,29 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
 )
 
+// versionInfo describes the build of the plugin.
 type versionInfo struct {
+	// APIVersion is always `kubectl-apl/v1`.
 	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
-	Version    string `json:"version"`
-	// Commit and CommitTime are empty if the binary was built from a downloaded module (go install MODULE@VERSION).
-	Commit     string `json:"commit,omitempty"`
+	// Kind is always `Version`.
+	Kind string `json:"kind"`
+	// Version is the version of the plugin.
+	Version string `json:"version"`
+	// Commit is the commit that the plugin was built from. It is omitted after `go install MODULE@VERSION`.
+	Commit string `json:"commit,omitempty"`
+	// CommitTime is the time of the commit that the plugin was built from. It is omitted after `go install MODULE@VERSION`.
 	CommitTime string `json:"commitTime,omitempty"`
-	// Modified is true if the work tree had uncommitted changes.
-	Modified bool   `json:"modified,omitempty"`
-	Go       string `json:"go"`
+	// Modified is true if the plugin was built from a working tree with uncommitted changes.
+	Modified bool `json:"modified,omitempty"`
+	// Go is the version of Go that the plugin was built with.
+	Go string `json:"go"`
+	// Platform is the operating system and the architecture, such as `linux/amd64`.
 	Platform string `json:"platform"`
 	// Helm is the version of the Helm 3 library, which determines how values are interpreted.
-	Helm     string `json:"helm"`
-	Helm4    string `json:"helm4"`
+	Helm string `json:"helm"`
+	// Helm4 is the version of the Helm 4 library.
+	Helm4 string `json:"helm4"`
+	// ClientGo is the version of the client-go library.
 	ClientGo string `json:"clientGo"`
 }
 

@@ -15,13 +15,18 @@ const (
 	Changed Change = "changed"
 )
 
-// Difference is a path at which the repo and the cluster differ. Lists are compared whole, and secrets are masked.
+// Difference is a value or a field that differs between the repository and the cluster. Lists are compared as a whole.
+//
+// Secrets are masked.
 type Difference struct {
-	At     values.Path `json:"-"`
-	Path   string      `json:"path"`
-	Change Change      `json:"change"`
-	// Live is nil for an added value, and Repo is nil for a removed one. In all other cases, nil means null.
+	At values.Path `json:"-"`
+	// Path is the key of the value, or the path of the field.
+	Path string `json:"path"`
+	// Change says how a sync would change the value in the cluster.
+	Change Change `json:"change"`
+	// Live is the value in the cluster. It is null for an added value.
 	Live any `json:"live"`
+	// Repo is the value in the repository. It is null for a removed value.
 	Repo any `json:"repo"`
 }
 

@@ -13,12 +13,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Object is a Kubernetes object that differs between the repo and the cluster.
+// Object is a Kubernetes object that differs between the repository and the cluster.
 type Object struct {
 	manifest.ID
-	// Change is Added if the cluster lacks the object, and Removed if the repo lacks it.
+	// Change is `added` if only the repository has the object, `removed` if only the cluster has it, and otherwise `changed`.
 	Change Change `json:"change"`
-	// Differences lists the differing fields if Change is Changed. Lists are compared whole.
+	// Differences lists the fields that differ, if `change` is `changed`.
 	Differences []Difference `json:"differences,omitempty"`
 
 	live, repo map[string]any // masked copies; nil if the cluster or the repo lacks the object

@@ -33,38 +33,55 @@ const (
 // Kind is the kind of a Report.
 const Kind = "DiffReport"
 
-// Report is the result of comparing the repo's apps with the cluster.
+// Report is the result of comparing the apps in the repository with the cluster.
 type Report struct {
-	APIVersion string  `json:"apiVersion"`
-	Kind       string  `json:"kind"`
-	Apps       []App   `json:"apps"`
-	Summary    Summary `json:"summary"`
-	// OnlyLive lists the platform apps that exist only in the cluster. It is nil if Input.Apps is set.
+	// APIVersion is always `kubectl-apl/v1`.
+	APIVersion string `json:"apiVersion"`
+	// Kind is always `DiffReport`.
+	Kind string `json:"kind"`
+	// Apps has one entry for each app.
+	Apps []App `json:"apps"`
+	// Summary counts the apps by their result.
+	Summary Summary `json:"summary"`
+	// OnlyLive lists the platform apps that are in the cluster, but not in the repository. It is omitted if you specify apps.
+	//
+	// That is, if Input.Apps is set.
 	OnlyLive []string `json:"onlyLive,omitempty"`
 }
 
 // Summary counts the apps by their results.
 type Summary struct {
-	Same    int `json:"same"`
+	// Same is the number of apps whose `result` is `same`.
+	Same int `json:"same"`
+	// Differs is the number of apps whose `result` is `differs`.
 	Differs int `json:"differs"`
-	New     int `json:"new"`
+	// New is the number of apps whose `result` is `new`.
+	New int `json:"new"`
+	// Unknown is the number of apps whose `result` is `unknown`.
 	Unknown int `json:"unknown"`
 }
 
 // App is the result of comparing one app.
 type App struct {
-	App    string `json:"app"`
+	// App is the name of the app.
+	App string `json:"app"`
+	// Result is the outcome of the comparison. `new` means that the repository has an Application for the app, but the cluster does
+	// not. `unknown` means that the app could not be compared, and `findings` gives the reason.
 	Result Result `json:"result"`
-	// Values lists the differences in the app's values.
+	// Values lists the Helm values that differ.
 	Values []Difference `json:"values,omitempty"`
-	// Objects lists the objects that differ. If only values are compared, it holds at most the Application, reduced to its
-	// chart source. Objects that exist only in the cluster are in the OnlyLive field instead.
-	Objects  []Object `json:"objects,omitempty"`
+	// Objects lists the resources and Applications that differ. Without `--manifests`, it contains at most the Application, reduced
+	// to its chart source.
+	Objects []Object `json:"objects,omitempty"`
+	// OnlyLive lists the app's objects that exist only in the cluster. It is present only with `--manifests`.
 	OnlyLive []string `json:"onlyLive,omitempty"`
-	// Hooks counts the objects that were skipped because Argo CD creates them only during a sync.
-	Hooks    int               `json:"hooks,omitempty"`
+	// Hooks is the number of the app's hooks, with `--manifests`. Hooks are not compared, because Argo CD creates them only during a
+	// sync.
+	Hooks int `json:"hooks,omitempty"`
+	// Findings lists the findings about the app.
 	Findings []finding.Finding `json:"findings,omitempty"`
-	// Unchecked counts the differing objects of which it is unknown whether the API server takes them.
+	// Unchecked is the number of differing objects that the plugin could not fully validate, with `--manifests`. The API server
+	// might reject these objects.
 	Unchecked int `json:"unchecked,omitempty"`
 }
 

@@ -72,41 +72,66 @@ const (
 	Nothing Verdict = "nothing-to-compare"
 )
 
-// Report describes the effects of an upgrade. It contains no values from value files. Chart defaults are shortened, and
-// secret ones are masked.
+// Report describes the differences between two versions of a chart, and their effect on your apps. It contains no values from
+// your values files. Chart defaults are shortened, and secret defaults are masked.
 type Report struct {
-	Verdict  Verdict           `json:"verdict"`
-	Old      Side              `json:"old"`
-	New      Side              `json:"new"`
-	Changes  []Change          `json:"changes"`  // changes to schemas, defaults and subcharts, sorted by path
-	Cut      bool              `json:"cut"`      // the Changes list was truncated; non-breaking changes are dropped first
-	Findings []finding.Finding `json:"findings"` // about the charts and about unreadable files
-	Repo     bool              `json:"repo"`     // a values repo was read
-	Apps     []AppReport       `json:"apps"`     // sorted by app ID
+	// Verdict is the overall result of the comparison.
+	Verdict Verdict `json:"verdict"`
+	// Old describes the old chart.
+	Old Side `json:"old"`
+	// New describes the new chart.
+	New Side `json:"new"`
+	// Changes lists the changes to the chart's schemas, defaults and subcharts, sorted by path.
+	Changes []Change `json:"changes"`
+	// Cut is true if `changes` was truncated. Breaking changes are dropped last.
+	Cut bool `json:"cut"`
+	// Findings lists the findings about the charts, and about files that cannot be read.
+	Findings []finding.Finding `json:"findings"`
+	// Repo is true if the command has read a values repo.
+	Repo bool `json:"repo"`
+	// Apps lists the apps in the values repo that use the chart, sorted by name.
+	Apps []AppReport `json:"apps"`
 }
 
 // Side describes one of the two charts, and how much of it was compared.
 type Side struct {
-	Name        string   `json:"name"` // name and version
-	Origin      string   `json:"origin"`
-	Schemas     []string `json:"schemas"`  // the charts whose schema was used, such as "web" and "web/db"
-	Keys        int      `json:"keys"`     // keys that those schemas define
-	Defaults    int      `json:"defaults"` // leaf values in the defaults, including those of subcharts
-	CRDs        int      `json:"crds"`     // files in crds/
-	KubeVersion string   `json:"kubeVersion,omitempty"`
+	// Name has the name and version of the chart.
+	Name string `json:"name"`
+	// Origin says where the chart came from.
+	Origin string `json:"origin"`
+	// Schemas lists the chart and the subcharts whose schemas were used, such as `web` and `web/db`.
+	Schemas []string `json:"schemas"`
+	// Keys is the number of keys that the schemas define.
+	Keys int `json:"keys"`
+	// Defaults is the number of default values, including the defaults of subcharts.
+	Defaults int `json:"defaults"`
+	// CRDs is the number of files in `crds/`.
+	CRDs int `json:"crds"`
+	// KubeVersion is the range of Kubernetes versions that the chart requires.
+	KubeVersion string `json:"kubeVersion,omitempty"`
 }
 
-// Change is one change of a chart's interface.
+// Change is one change to a chart's schema, defaults or subcharts.
 type Change struct {
-	Path     string `json:"path"`
-	Kind     Kind   `json:"kind"`
-	Keyword  string `json:"keyword,omitempty"`
-	Old      string `json:"old,omitempty"`
-	New      string `json:"new,omitempty"`
-	Breaking bool   `json:"breaking"`
-	// Unknown is true if the change's effect on values cannot be determined. Such a change counts as breaking.
-	Unknown bool   `json:"unknown,omitempty"`
-	Text    string `json:"text"`
+	// Path is the key that the change applies to.
+	Path string `json:"path"`
+	// Kind is one of the following. `came`: a key was added. `went`: a key was removed. `narrowed`: a key allows fewer values.
+	// `widened`: a key allows more values. `retyped`: a key allows some new types, and no longer allows others. `changed`: a key
+	// allows some new values, and no longer allows others. `default`: a default value was added, removed or changed. `version`: the
+	// version of a subchart has changed. `checked`: a chart or subchart has gained or lost its schema.
+	Kind Kind `json:"kind"`
+	// Keyword is the JSON Schema keyword that has changed.
+	Keyword string `json:"keyword,omitempty"`
+	// Old is the constraint, default or version in the old chart.
+	Old string `json:"old,omitempty"`
+	// New is the constraint, default or version in the new chart.
+	New string `json:"new,omitempty"`
+	// Breaking is true if the new chart might reject values that the old chart accepts.
+	Breaking bool `json:"breaking"`
+	// Unknown is true if the plugin cannot determine the effect of the change. The plugin treats such a change as breaking.
+	Unknown bool `json:"unknown,omitempty"`
+	// Text describes the change.
+	Text string `json:"text"`
 
 	// fact is the text of an Unknown change without the clause that says so.
 	fact string
@@ -131,11 +156,13 @@ const (
 	Version Kind = "version"
 )
 
-// AppReport holds the findings about one app's value files.
+// AppReport has the findings about one app's values files.
 type AppReport struct {
-	App      string            `json:"app"`
-	Findings []finding.Finding `json:"findings"` // sorted by position
-	// Objects counts the new chart's objects that were judged for the API server. It is nil if the app was not rendered.
+	// App is the name of the app, as `namespace/releaseName`.
+	App string `json:"app"`
+	// Findings lists the findings about the app, sorted by position.
+	Findings []finding.Finding `json:"findings"`
+	// Objects counts the validated objects that the app renders with the new chart. It is omitted if the app was not rendered.
 	Objects *finding.Objects `json:"objects,omitempty"`
 }
 

@@ -11,12 +11,16 @@ import (
 
 // Risk is an effect of a change that a reviewer should see first.
 type Risk struct {
-	Kind   RiskKind `json:"kind"`
-	Detail string   `json:"detail,omitempty"`
-	// Reason is why the API server refuses the fields in Detail, and Next is advice.
-	Reason string         `json:"reason,omitempty"`
-	Next   finding.Advice `json:"next,omitempty"`
-	// Condition is set if the effect depends on something that git does not show, such as a sync by hand.
+	// Kind classifies the risk.
+	Kind RiskKind `json:"kind"`
+	// Detail describes the risk. For the kinds `refused`, `immutable` and `broken-reference`, it lists the affected fields.
+	Detail string `json:"detail,omitempty"`
+	// Reason is the cause of a risk of the kind `refused`, `immutable` or `broken-reference`.
+	Reason string `json:"reason,omitempty"`
+	// Next is advice on what to do next.
+	Next finding.Advice `json:"next,omitempty"`
+	// Condition says what must be true for the risk to occur, such as that someone syncs the app manually. It is omitted if the risk
+	// is certain to occur.
 	Condition string `json:"condition,omitempty"`
 	// Paths holds the fields that the API server refuses. Once they are masked, they become the Detail.
 	Paths []values.Path `json:"-"`

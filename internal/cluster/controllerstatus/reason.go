@@ -39,15 +39,21 @@ const (
 	Unconfirmed  Reason = "Unconfirmed"
 )
 
-// Lag explains why an app is behind.
+// Lag explains why Argo CD has not yet synced apl-operator's latest update of an app.
 type Lag struct {
-	App     string `json:"app"`
-	Reason  Reason `json:"reason"`
+	// App is the name of the app, as `namespace/releaseName`.
+	App string `json:"app"`
+	// Reason says where the update is stuck. It is one of `Held`, `NotPushed`, `FilesMissing`, `RepoDiffers`, `NotApplied`,
+	// `Paused`, `SyncFailing`, `Refused`, `NotSynced` and `Unconfirmed`.
+	Reason Reason `json:"reason"`
+	// Message explains the reason in words.
 	Message string `json:"message"`
-	// Next is the fix. It is empty if the Application's own status gives the cause.
+	// Next says how to fix the problem. It is omitted if the Application's own status shows the cause.
 	Next finding.Advice `json:"next,omitempty"`
-	// Synced is the result of SyncedOf at the time, if a further sync can end the lag. A reader that finds another result
-	// is ahead of the controller.
+	// Synced identifies what Argo CD had synced when the controller examined the app. It is present if another sync can solve the
+	// problem.
+	//
+	// It is the result of SyncedOf. A reader that finds another result is ahead of the controller.
 	Synced string `json:"synced,omitempty"`
 }
 

@@ -25,37 +25,49 @@ const (
 // State is the result of the controller's last reconcile round. It omits the time of the round, so that a round without
 // changes causes no write. It holds no secrets.
 type State struct {
+	// Version is the version of the controller.
 	Version string `json:"version,omitempty"`
-	// Commit is the last commit that the controller pushed.
-	Commit     string    `json:"commit,omitempty"`
-	Subject    string    `json:"subject,omitempty"`
+	// Commit is the hash of the last commit that the controller pushed.
+	Commit string `json:"commit,omitempty"`
+	// Subject is the first line of the message of the last commit that the controller pushed.
+	Subject string `json:"subject,omitempty"`
+	// CommitTime is the time of the last commit that the controller pushed.
 	CommitTime time.Time `json:"commitTime,omitzero"`
-	// Reason is the code of the last round's result. The state of an older controller has none.
+	// Reason is the result of the controller's last reconciliation. It is one of `Succeeded`, `Suspended`, `StateUnreadable`,
+	// `StateDamaged`, `GitSecretInvalid`, `FetchFailed`, `ConfigInvalid`, `ReconcileFailed`, `PushFailed`, `MoveFailed`,
+	// `PublishFailed` and `CollectFailed`. `ConfigInvalid` means that `.apl.yaml` is invalid. Older controllers do not report this
+	// field.
 	Reason Reason `json:"reason,omitempty"`
-	// Idle is set if the last round began while the controller was suspended. No commit is under way after that.
+	// Idle is true once a suspended controller has finished the work that it had begun. From then on, no commit is in progress.
+	//
+	// It is set if the last round began while the controller was suspended.
 	Idle bool `json:"idle,omitempty"`
-	// Error is why the last round failed.
+	// Error says why the controller's last reconciliation failed.
 	Error string `json:"error,omitempty"`
-	// OperatorError is why the last finished round of apl-operator failed.
+	// OperatorError says why apl-operator's last finished reconciliation failed.
 	OperatorError string `json:"operatorError,omitempty"`
-	// Held has one finding for each app whose changes the controller holds back. It gives the cause and the fix.
+	// Held has one finding for each held app, with the cause and the fix. A held app keeps its old chart and values, because its
+	// update fails a check.
 	Held []finding.Finding `json:"held,omitempty"`
-	// Conflicts has a finding for each followed override that holds back a change of the platform.
+	// Conflicts has one finding for each override that follows the platform and conflicts with a change by the platform.
 	Conflicts []finding.Finding `json:"conflicts,omitempty"`
-	// Behind lists the apps for which Argo CD has not synced what apl-operator last wrote. It is empty if Error kept the
-	// controller from planning: then nothing is known about any app.
+	// Behind lists the apps for which Argo CD has not yet synced apl-operator's latest update. If an error stopped the controller
+	// before it examined the apps, the list is omitted.
 	Behind []Lag `json:"behind,omitempty"`
-	// Upgrade is the platform version that apl-operator last began to deploy.
+	// Upgrade describes the platform upgrade that apl-operator last began.
 	Upgrade Upgrade `json:"upgrade,omitzero"`
 }
 
-// Upgrade records for how long apps may be paused for a version of the platform. It is saved before the first pause, so
-// that no restart of the controller extends a pause or begins it again.
+// Upgrade describes a platform upgrade, during which the controller pauses apps.
+//
+// It is saved before the first pause, so that no restart of the controller extends a pause or begins it again.
 type Upgrade struct {
+	// Tag is the new version of the platform.
 	Tag string `json:"tag"`
-	// Written is set once apl-operator has written the tag to an Application.
-	Written bool      `json:"written,omitempty"`
-	Until   time.Time `json:"until"`
+	// Written is true once apl-operator has written the new version to an Application.
+	Written bool `json:"written,omitempty"`
+	// Until is the time at which the pauses expire.
+	Until time.Time `json:"until"`
 }
 
 // ConfigMap returns the state as an object for server-side apply.

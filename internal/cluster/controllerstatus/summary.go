@@ -25,14 +25,22 @@ const (
 	Unknown Presence = "unknown"
 )
 
-// Summary is the controller's part of the output of kubectl apl status. Its JSON fields are part of that public output.
+// Summary is the state of apl-controller. Only the field `state` is always present.
+//
+// It is part of the public output of kubectl apl status.
 type Summary struct {
+	// Presence says whether the controller is running.
 	Presence Presence `json:"state"`
-	// Unknown says why the state could not be read or, with Absent, why other namespaces could not be searched.
-	Unknown   string `json:"unknown,omitempty"`
-	Leader    string `json:"leader,omitempty"`
+	// Unknown says which part of the controller's state the command could not read, and why.
+	//
+	// With Absent, it says why other namespaces could not be searched.
+	Unknown string `json:"unknown,omitempty"`
+	// Leader is the replica that holds the controller's Lease.
+	Leader string `json:"leader,omitempty"`
+	// Namespace is the namespace that the controller runs in.
 	Namespace string `json:"namespace,omitempty"`
-	Suspended bool   `json:"suspended,omitempty"`
+	// Suspended is true if someone has suspended the controller.
+	Suspended bool `json:"suspended,omitempty"`
 	State
 }
 

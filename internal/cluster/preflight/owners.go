@@ -92,11 +92,12 @@ const OperatorManager = liveapps.OperatorManager
 // Writer describes a field manager and whether it will write a field again.
 type Writer struct {
 	argocd.Manager
-	// Again is true if the manager is expected to write the field again, which reverts changes by others.
+	// Again is true if the field manager is expected to write the field again, which would revert changes by others.
 	Again bool `json:"again"`
-	// Means explains which program the manager is and when it writes. Next explains how to stop it, and may be empty.
-	Means string         `json:"means"`
-	Next  finding.Advice `json:"next,omitempty"`
+	// Means says which program uses this field manager name, and when the program writes the field.
+	Means string `json:"means"`
+	// Next says how to stop the program from writing the field.
+	Next finding.Advice `json:"next,omitempty"`
 }
 
 // WriterOf describes a field manager, based on the names that well-known programs use. An unknown manager is assumed to

@@ -14,30 +14,40 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// Comparison says what differs between two apps. Secrets are masked.
+// Comparison lists the differences between two apps. It identifies an object as `kind/name`, without the hash suffix that
+// Kustomize adds.
+//
+// Secrets are masked.
 type Comparison struct {
+	// APIVersion is always `kubectl-apl/v1`.
 	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
-	App        string `json:"app"`
-	Against    string `json:"against"`
-	// Paired counts the objects that both apps have.
+	// Kind is always `AppComparison`.
+	Kind string `json:"kind"`
+	// App is the name of the first app.
+	App string `json:"app"`
+	// Against is the name of the other app, which you passed to `--against`.
+	Against string `json:"against"`
+	// Paired is the number of objects that both apps have.
 	Paired int `json:"paired"`
-	// Differences is sorted by topic.
+	// Differences lists the fields that differ, sorted by topic.
 	Differences []Difference `json:"differences"`
-	// OnlyInApp and OnlyInOther hold the KIND/NAME of each object without a partner.
-	OnlyInApp   []string `json:"onlyInApp,omitempty"`
+	// OnlyInApp lists the objects that only the first app has.
+	OnlyInApp []string `json:"onlyInApp,omitempty"`
+	// OnlyInOther lists the objects that only the other app has.
 	OnlyInOther []string `json:"onlyInOther,omitempty"`
-	// Random counts the fields of paired objects that get another value in each render. They are not compared.
+	// Random is the number of fields that were not compared, because they differ each time the apps are rendered.
 	Random int `json:"random,omitempty"`
-	// Renamed holds the namespaces and the names that count as equal.
+	// Renamed lists the namespaces and names that differ between the apps, but that the comparison treats as equal.
 	Renamed []Rename `json:"renamed,omitempty"`
-	// Caveats holds what the objects rest on, although git does not show it.
+	// Caveats lists what the plugin had to assume to render the apps, because the information is not in git.
 	Caveats []string `json:"caveats,omitempty"`
 }
 
-// Rename is a KIND/NAME of the app, and what the other app has in its place.
+// Rename is a pair of names that the comparison treats as equal.
 type Rename struct {
-	App   string `json:"app"`
+	// App is the name in the first app, as `kind/name`.
+	App string `json:"app"`
+	// Other is the corresponding name in the other app.
 	Other string `json:"other"`
 }
 

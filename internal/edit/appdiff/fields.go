@@ -14,15 +14,18 @@ import (
 
 // Difference is a field in which two objects differ.
 type Difference struct {
+	// Topic classifies the field.
 	Topic Topic `json:"topic"`
-	// Object is the KIND/NAME in the app.
+	// Object is the object in the first app, as `kind/name`.
 	Object string `json:"object"`
-	// Path names the items of lists by their identity, as in spec.containers[name=web].image.
+	// Path is the path of the field, such as `spec.containers[name=web].image`.
 	Path string `json:"path"`
-	// App and Other are the two values. One is nil if that app lacks the field. Both are nil if there are Lines.
-	App   any `json:"app,omitempty"`
+	// App is the value in the first app. It is omitted if the first app does not have the field.
+	App any `json:"app,omitempty"`
+	// Other is the value in the other app. It is omitted if the other app does not have the field.
 	Other any `json:"other,omitempty"`
-	// Lines holds the lines of a text that only the app has, after a minus, and those that only the other has, after a plus.
+	// Lines replaces `app` and `other` for a long text. Lines that only the first app has start with `-`, and lines that only the
+	// other app has start with `+`.
 	Lines []string `json:"lines,omitempty"`
 }
 

@@ -50,24 +50,34 @@ type EditRequest struct {
 	WhyNotMeant func(ctx context.Context, parent string) (string, error)
 }
 
-// EditResult is the edit of one app, which is checked but not written.
+// EditResult describes the edit of one app.
+//
+// The edit is checked, but not written. Effect and Pushed are copies from Edits, if no other app was named.
 type EditResult struct {
 	*origin.Report
-	// Effect and Pushed are copies from Edits, if no other app was named.
+	// Effect shows how the app's objects change. With `--push`, it includes the changes of the unpushed commits on your branch. It
+	// is omitted if the edit is rejected, or if nothing changes.
 	Effect *result.Report `json:"effect,omitempty"`
-	// Choices is nil unless the edit changes overrides.yaml.
+	// Choices is present if the edit changes the app's `overrides.yaml`.
 	Choices *ChoicesChange `json:"overrides,omitempty"`
-	// NewSecrets holds the keys of the new values that look generated and reach a Secret, but pass the scan. They refuse the edit.
+	// NewSecrets lists the keys whose new values look randomly generated and are rendered into a Secret. If the list has an entry,
+	// the edit is rejected.
+	//
+	// These values pass the scan for secrets.
 	NewSecrets []string `json:"newSecrets,omitempty"`
-	Pushed     string   `json:"pushed,omitempty"`
-	// Only an app outside a values repo has these three. OtherFiles holds the edited files after that of Change. NoPlace is set
-	// if the edit is refused because no layer can take it.
+	// Pushed is the name of the remote branch that the commit was pushed to, with `--push`.
+	Pushed string `json:"pushed,omitempty"`
+	// OtherFiles lists the edited files other than `change.file`. It is present only outside the platform's values repo.
 	OtherFiles []EditedFile `json:"otherFiles,omitempty"`
-	NoPlace    *NoPlace     `json:"noPlace,omitempty"`
-	Notes      []string     `json:"notes,omitempty"`
-	// Overridden holds the lines of lower files whose values an accepted edit overrides, outside a values repo.
+	// NoPlace is present if the edit is rejected because the plugin cannot write it to any file. This happens only outside the
+	// platform's values repo.
+	NoPlace *NoPlace `json:"noPlace,omitempty"`
+	// Notes lists the notes that the text report prints about the edit. It is present only outside the platform's values repo.
+	Notes []string `json:"notes,omitempty"`
+	// Overridden lists the locations of the lower-precedence values that the edit overrides. It is present only outside the
+	// platform's values repo.
 	Overridden []linesearch.Source `json:"overridden,omitempty"`
-	// Reverted holds the files that an undo gives their earlier lines. Only the first app of the undo has them.
+	// Reverted lists the files that `undo` reverts. Only the first app in the output of `undo` has this list.
 	Reverted []RevertedFile `json:"reverted,omitempty"`
 
 	// Changes is true if the edit is accepted and changes a file. Sets is false if it only removes keys.
@@ -109,7 +119,9 @@ type EditResult struct {
 
 // EditedFile is a file with the lines that an edit adds and removes.
 type EditedFile struct {
-	File  string        `json:"file"`
+	// File is the path of the file.
+	File string `json:"file"`
+	// Lines lists the added and removed lines.
 	Lines []origin.Line `json:"lines"`
 }
 

@@ -12,18 +12,25 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// Edits is one edit of one or more apps, which is checked and previewed, but not written.
+// Edits describes an edit of one or more apps.
+//
+// The edit is checked and previewed, but not written.
 type Edits struct {
+	// APIVersion is always `kubectl-apl/v1`.
 	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
-	// Apps lacks the apps that are left alone.
-	Apps      []*EditResult `json:"apps"`
-	LeftAlone []UnreadKey   `json:"leftAlone,omitempty"`
-	// Effect is nil if the edit is refused, or if it changes nothing and no earlier commit is pushed with it.
+	// Kind is always `Edits`.
+	Kind string `json:"kind"`
+	// Apps has one entry for each edited app.
+	Apps []*EditResult `json:"apps"`
+	// LeftAlone lists the apps that were skipped because their chart does not use one of the edited keys.
+	LeftAlone []UnreadKey `json:"leftAlone,omitempty"`
+	// Effect shows how the objects of all edited apps change. With `--push`, it includes the changes of the unpushed commits on your
+	// branch. It is omitted if the edit is rejected, or if nothing changes.
 	Effect *result.Report `json:"effect,omitempty"`
-	// Objects is nil unless the edit was found from wanted objects.
+	// Objects is present if you asked for a change to objects rather than to keys, as with `set` and `edit KIND/NAME`. It is also
+	// present for an `undo` that reverts files.
 	Objects *ObjectChange `json:"objects,omitempty"`
-	// Pushed is the branch that has the commit, with --push.
+	// Pushed is the name of the remote branch that the commit was pushed to, with `--push`.
 	Pushed string `json:"pushed,omitempty"`
 
 	// NeedsNewObjects is true if the edit is refused, and only for changes of immutable fields.
@@ -46,11 +53,13 @@ type Edits struct {
 	upstream string
 }
 
-// UnreadKey is an edited key that an app's chart does not read.
+// UnreadKey is an edited key that an app's chart does not use.
 type UnreadKey struct {
-	App  string `json:"app"`
+	// App is the name of the app.
+	App string `json:"app"`
+	// Path is the key.
 	Path string `json:"path"`
-	// Next may suggest another key.
+	// Next is advice on what to do next, such as another key to try.
 	Next finding.Advice `json:"next,omitempty"`
 }
 

@@ -38,30 +38,44 @@ type ListRequest struct {
 	WarningsOnly bool
 }
 
-// OverrideList has the form of a Kubernetes list, so that kubectl's printers take it. Secrets are masked.
+// OverrideList lists the overrides of the selected apps.
+//
+// It has the form of a Kubernetes list, so that kubectl's printers take it. Secrets are masked.
 type OverrideList struct {
-	APIVersion string           `json:"apiVersion"`
-	Kind       string           `json:"kind"`
-	Items      []ListedOverride `json:"items"`
-	// Findings names the files that cannot be read.
+	// APIVersion is always `kubectl-apl/v1`.
+	APIVersion string `json:"apiVersion"`
+	// Kind is always `OverrideList`.
+	Kind string `json:"kind"`
+	// Items has one entry for each override.
+	Items []ListedOverride `json:"items"`
+	// Findings reports the files that cannot be read.
 	Findings []finding.Finding `json:"findings,omitempty"`
 }
 
-// ListedOverride is a key of a custom file, or a removed key.
+// ListedOverride is a key that an app's `values.custom.yaml` sets, or that its `overrides.yaml` removes.
 type ListedOverride struct {
+	// APIVersion is always `kubectl-apl/v1`.
 	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
-	App        string `json:"app"`
-	Path       string `json:"path"`
-	Value      any    `json:"value"`
-	// Removed is true for a key that overrides.yaml removes. Its value is null.
-	Removed bool                `json:"removed,omitempty"`
-	State   overridestate.State `json:"state"`
-	// NeedsAttention is true for a state that is a warning. Why explains the state, and Next answers it.
-	NeedsAttention bool           `json:"needsAttention"`
-	Why            string         `json:"why,omitempty"`
-	Next           finding.Advice `json:"next,omitempty"`
-	// LastChange is the last commit in which someone set the override. Updates that follow the platform do not count.
+	// Kind is always `Override`.
+	Kind string `json:"kind"`
+	// App is the name of the app, as `namespace/releaseName`.
+	App string `json:"app"`
+	// Path is the key of the override.
+	Path string `json:"path"`
+	// Value is the value of the override.
+	Value any `json:"value"`
+	// Removed is true if `overrides.yaml` removes the key. In that case, `value` is null.
+	Removed bool `json:"removed,omitempty"`
+	// State says whether the override still has its intended effect. `kubectl apl explain STATE` describes a state.
+	State overridestate.State `json:"state"`
+	// NeedsAttention is true if the state of the override causes a warning.
+	NeedsAttention bool `json:"needsAttention"`
+	// Why explains the state of the override.
+	Why string `json:"why,omitempty"`
+	// Next is advice on what to do next.
+	Next finding.Advice `json:"next,omitempty"`
+	// LastChange is the last commit in which someone set the override. Automatic updates of an override that follows the platform
+	// are ignored.
 	LastChange *valuehistory.Commit `json:"lastChange,omitempty"`
 }
 

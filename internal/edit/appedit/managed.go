@@ -149,14 +149,16 @@ func choicesFile(before, after App) (file, bool) {
 	return file{path: settings.OverridesFile(before.ID), before: before.platform.choices, after: after.platform.choices, hasChoices: true}, true
 }
 
-// ChoicesChange describes an edited overrides.yaml.
+// ChoicesChange describes an app's `overrides.yaml` after an edit.
 type ChoicesChange struct {
+	// File is the path of `overrides.yaml`.
 	File string `json:"file"`
-	// Followed holds all keys that follow the platform after the edit.
+	// Followed lists all keys that follow the platform after the edit.
 	Followed []string `json:"followed"`
-	// Removed holds all keys that the managed file leaves out after the edit.
+	// Removed lists all keys that are removed from the managed values after the edit.
 	Removed []string `json:"removed,omitempty"`
-	// NewVersion is the version to which the edit raises the file, or 0. An older controller or plugin cannot read it.
+	// NewVersion is present if the edit raises the format version of `overrides.yaml`. An older controller or plugin cannot read the
+	// new version.
 	NewVersion int `json:"newVersion,omitempty"`
 }
 

@@ -15,14 +15,17 @@ import (
 // RuleNotOwn explains why a file that is not its app's own takes no edit.
 const RuleNotOwn = "file-not-own"
 
-// NoPlace describes an edit that no layer of the app can take. Secrets are masked.
+// NoPlace describes an edit that the plugin cannot write to any file of the app.
+//
+// Secrets are masked.
 type NoPlace struct {
-	// Reason says why, as in "config/all.yaml sets replicas, and other apps read it".
+	// Reason says why the plugin cannot write the edit, as in "config/all.yaml sets replicas, and other apps read it".
 	Reason string `json:"reason"`
-	// Values has the YAML to add, and Remove the keys to take out.
-	Values string   `json:"values,omitempty"`
+	// Values is the YAML that you have to add manually.
+	Values string `json:"values,omitempty"`
+	// Remove lists the keys that you have to remove manually.
 	Remove []string `json:"remove,omitempty"`
-	// Places holds the places that could have the values, lowest precedence first.
+	// Places lists the locations that could contain the values, lowest precedence first.
 	Places []argoapps.Place `json:"places"`
 
 	// nameable holds those of them that --file can name, the likeliest first.

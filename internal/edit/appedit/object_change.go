@@ -7,102 +7,126 @@ import (
 
 // This file has what package objects adds to the report of an edit.
 
-// ObjectChange says how the objects that a user has named get their wanted fields.
+// ObjectChange describes an edit in terms of the objects that you asked to change.
 type ObjectChange struct {
-	// Changed holds the objects that an edit can give their fields. Unchanged holds the objects that have them already.
-	Changed   []ObjectName `json:"changed"`
+	// Changed lists the objects in which the edit sets the requested fields.
+	Changed []ObjectName `json:"changed"`
+	// Unchanged lists the objects whose fields already have the requested values.
 	Unchanged []ObjectName `json:"unchanged,omitempty"`
-	// Missed holds the fields that no edit gives to the other objects.
+	// Missed lists the requested fields that the command could not set. If the list has an entry, the command changes no file, and
+	// `apps` is empty. To change the objects in `changed` anyway, pass `--keep-going`.
 	Missed []MissedField `json:"missed,omitempty"`
-	// Others holds the further objects that the edit changes.
+	// Others lists the objects that you did not select, but that the new values also change.
 	Others []ObjectName `json:"others,omitempty"`
-	// PassedOver holds the DaemonSets that keep their nodes, because only their app was named.
+	// PassedOver lists the DaemonSets that `set node-selector` skips, because you specified their app and not the DaemonSets
+	// themselves.
 	PassedOver []ObjectName `json:"passedOver,omitempty"`
-	// UnknownKinds holds the custom resources with pod settings that stay, because only their app was named.
+	// UnknownKinds lists the custom resources with pod settings that the command skips, because you specified their app and not the
+	// resources themselves.
 	UnknownKinds []ObjectName `json:"unknownKinds,omitempty"`
-	// Notes holds sentences about where the objects have their fields from.
+	// Notes lists remarks about the edit, such as where a field of an object is set.
 	Notes []string `json:"notes,omitempty"`
-	// Moved holds the images that move to a mirror.
+	// Moved lists the images that `set registry` moves to a new registry.
 	Moved []MovedImage `json:"moved,omitempty"`
-	// Promotion is nil unless the images come from another app.
+	// Promotion is present for `set image --from`, which copies the image tags of another app.
 	Promotion *Promotion `json:"promotion,omitempty"`
-	// Untagged holds the names below an old registry that stay, because they lack a tag and so may be no images.
+	// Untagged lists the strings that begin with the old registry but have no tag, such as `docker.io/library/redis`. `set registry`
+	// does not change these strings, because they might not be images.
 	Untagged []UntaggedName `json:"untagged,omitempty"`
-	// RegistriesInUse holds the hosts of the images that are not at a mirror after set registry --all.
+	// RegistriesInUse lists the registries that images still use after `set registry --all`. The mirrors that you passed to the
+	// command are not listed.
 	RegistriesInUse []string `json:"registriesInUse,omitempty"`
-	// OnlyMoved is true if all apps of a values repo were asked for. An app that is still inline has no files to edit.
+	// OnlyMoved is true if you passed `--all` in the platform's values repo. In that case, the command edits only the apps that have
+	// been moved to git, because the other apps have no values files.
 	OnlyMoved bool `json:"onlyMoved,omitempty"`
 	// IsWhole is true for a command that changes all its objects or none, and so has no --keep-going.
 	IsWhole bool `json:"-"`
-	// Commands make the same edit by its keys.
+	// Commands lists the commands that make the same change by setting the chart's keys directly.
 	Commands []finding.Advice `json:"commands,omitempty"`
-	// Settings names the platform's own settings for the same purpose.
+	// Settings lists the platform's own settings for the same purpose. For example, `otomi.nodeSelector` is an alternative to
+	// `set node-selector`.
 	Settings []string `json:"settings,omitempty"`
 	// Template is the file with which the same command makes the whole change, because that template has all its images as
 	// constants. It can be "".
 	Template string `json:"-"`
 }
 
-// ObjectName is a rendered object, as KIND/NAME. Object is "" for all objects of an app.
+// ObjectName identifies a rendered object of an app.
 type ObjectName struct {
-	App    string `json:"app"`
+	// App is the name of the app.
+	App string `json:"app"`
+	// Object is the object, as `kind/name`. It is omitted if the entry applies to all objects of the app.
 	Object string `json:"object,omitempty"`
 }
 
-// MissedField is a wanted field that is not set. Field is "" if the reason holds for the whole object.
+// MissedField is a requested field that the command could not set.
 type MissedField struct {
 	ObjectName
-	Field  string `json:"field,omitempty"`
+	// Field is the path of the field. It is omitted if the reason applies to the whole object.
+	Field string `json:"field,omitempty"`
+	// Reason says why the command could not set the field.
 	Reason string `json:"reason"`
-	// Next may be a command that helps.
+	// Next is advice on what to do next.
 	Next finding.Advice `json:"next,omitempty"`
-	// Images holds the images in the field that do not move to their mirror.
+	// Images lists the images in the field that `set registry` could not move to the new registry.
 	Images []string `json:"images,omitempty"`
 	// Nameable holds the places that would take the field with --file.
 	Nameable []argoapps.Place `json:"-"`
 }
 
-// MovedImage is an image of an app that moves to a mirror.
+// MovedImage is an image that `set registry` moves to a new registry.
 type MovedImage struct {
-	App  string `json:"app"`
+	// App is the name of the app.
+	App string `json:"app"`
+	// From is the image reference before the edit.
 	From string `json:"from"`
-	To   string `json:"to"`
-	// PinnedBy is the key that now holds the image with its tag, or "" if the tag still follows the chart and the platform.
+	// To is the image reference after the edit.
+	To string `json:"to"`
+	// PinnedBy is present if the new override has to include the image's tag, as in `image: nginx:1.27`. It is the key of the
+	// override. The image then no longer gets new tags from the chart or the platform.
 	PinnedBy string `json:"pinnedBy,omitempty"`
 }
 
-// UntaggedName is a name in an argument, a variable or a ConfigMap that begins like an image, but has no tag.
+// UntaggedName is a string in an argument, an environment variable or a ConfigMap that looks like an image, but has no tag.
 type UntaggedName struct {
 	ObjectName
+	// Name is the string that looks like an image.
 	Name string `json:"name"`
 }
 
-// Promotion says what set image --from takes from another app.
+// Promotion describes what `set image --from` copies from a source app to the target apps.
 type Promotion struct {
+	// From is the name of the source app.
 	From string `json:"from"`
-	// Paired counts the containers of the targets that have a partner. Images holds those that get another tag or digest.
-	Paired int             `json:"paired"`
+	// Paired is the number of target containers that have a matching container in the source app.
+	Paired int `json:"paired"`
+	// Images lists the containers that get another tag or digest.
 	Images []PromotedImage `json:"images,omitempty"`
-	// Unpaired holds the containers without a partner. It has those of the source too, if whole apps were named.
+	// Unpaired lists the containers that have no matching container in the other app. If you selected whole apps, the list includes
+	// containers of the source app.
 	Unpaired []ContainerName `json:"unpaired,omitempty"`
-	// Assumed is true if git does not show the Application of the source.
+	// Assumed is true if the source app has no Application in git.
 	Assumed bool `json:"assumed,omitempty"`
 }
 
 // ContainerName is a container of a rendered workload.
 type ContainerName struct {
 	ObjectName
+	// Container is the name of the container.
 	Container string `json:"container"`
 }
 
-// PromotedImage is the image of a container that gets the tag and the digest of its partner, whose image is Source.
+// PromotedImage is a container that gets the image tag and digest of the matching container in the source app.
 type PromotedImage struct {
 	ContainerName
+	// Before is the container's image before the edit.
 	Before string `json:"before"`
-	After  string `json:"after"`
+	// After is the container's image after the edit.
+	After string `json:"after"`
+	// Source is the image of the matching container in the source app.
 	Source string `json:"source"`
-	// OtherRepository is true if Source has another registry or path.
+	// OtherRepository is true if the image in `source` has another registry or path.
 	OtherRepository bool `json:"otherRepository,omitempty"`
-	// Downgrade is true if both tags are versions, and that of Before is newer.
+	// Downgrade is true if both tags are versions, and the tag in `before` is the newer one.
 	Downgrade bool `json:"downgrade,omitempty"`
 }

@@ -35,9 +35,13 @@ type Revert struct {
 	needsEdits bool
 }
 
-// RevertedFile is a file of a Revert. The report has none of its lines, since no key tells which of them are secret.
+// RevertedFile is a file that `undo` reverts. Its lines are not shown, because they might contain secrets.
+//
+// No key tells which of the lines are secret.
 type RevertedFile struct {
-	File   string          `json:"file"`
+	// File is the path of the file.
+	File string `json:"file"`
+	// Change is one of `added`, `removed` and `changed`.
 	Change manifest.Change `json:"change"`
 }
 

@@ -82,9 +82,11 @@ type Source interface {
 
 // ValuePast says who has last changed a value, and what it has replaced.
 type ValuePast struct {
-	LastChange  *valuehistory.Commit `json:"lastChange,omitempty"`
-	Uncommitted bool                 `json:"uncommitted,omitempty"`
-	// Hides holds the values of the lower layers, the highest first. It is nil in a values repo.
+	// LastChange is the commit that last changed the value.
+	LastChange *valuehistory.Commit `json:"lastChange,omitempty"`
+	// Uncommitted is true if the value differs from the value in `HEAD`.
+	Uncommitted bool `json:"uncommitted,omitempty"`
+	// Hides lists the values that the key overrides, highest precedence first. It is omitted in the platform's values repo.
 	Hides []origin.Overridden `json:"hides,omitempty"`
 }
 

@@ -26,9 +26,12 @@ type ValuesRequest struct {
 	Origin origin.Layer
 }
 
-// ValueList holds values of an app, and the findings about the overrides among them. Secrets are masked.
+// ValueList lists the effective Helm values of an app, and says where each value is set.
+//
+// Secrets are masked.
 type ValueList struct {
 	*origin.Report
+	// Findings lists the findings about the overrides among the listed values.
 	Findings []finding.Finding `json:"findings,omitempty"`
 }
 
@@ -142,18 +145,25 @@ func ValuePaths(ctx context.Context, repo Repo, name string) ([]treediff.Path, e
 	return paths, nil
 }
 
-// ValuesByApp holds what several apps have at one path. Secrets are masked.
+// ValuesByApp lists the values that several apps have for one key.
+//
+// Secrets are masked.
 type ValuesByApp struct {
-	APIVersion string      `json:"apiVersion"`
-	Kind       string      `json:"kind"`
-	Items      []AppValues `json:"items"`
+	// APIVersion is always `kubectl-apl/v1`.
+	APIVersion string `json:"apiVersion"`
+	// Kind is always `ValuesList`.
+	Kind string `json:"kind"`
+	// Items has one entry for each app.
+	Items []AppValues `json:"items"`
 }
 
-// AppValues holds the values of one app at or below the path. It has none if the app lacks the path, or has a Problem.
+// AppValues has the values of one app at or below the requested key.
 type AppValues struct {
-	App    string        `json:"app"`
+	// App is the name of the app.
+	App string `json:"app"`
+	// Values lists the values. It is empty if the app does not have the key, or if `problem` is set.
 	Values []origin.Leaf `json:"values"`
-	// Problem says why the values of the app are unknown.
+	// Problem says why the command could not determine the app's values.
 	Problem string `json:"problem,omitempty"`
 }
 

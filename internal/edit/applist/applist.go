@@ -29,55 +29,81 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// List has the form of a Kubernetes list, so that kubectl's printers take it.
+// List lists the apps of a values repo.
+//
+// It has the form of a Kubernetes list, so that kubectl's printers take it.
 type List struct {
+	// APIVersion is always `kubectl-apl/v1`.
 	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
-	Items      []App  `json:"items"`
-	// AddOns holds the administrators' own Applications. Read leaves it empty.
+	// Kind is always `AppList`.
+	Kind string `json:"kind"`
+	// Items has one entry for each app of the platform.
+	Items []App `json:"items"`
+	// AddOns lists the add-ons, which are the Applications that administrators have added to the values repo.
+	//
+	// Read leaves it empty.
 	AddOns []argoapps.Listed `json:"addOns,omitempty"`
 }
 
-// App describes one app. It has keys, but no values.
+// App describes one app of the platform. It contains the keys of the app's overrides, but not their values. A disabled app has
+// only its values files, so the fields that describe its Application and its chart are omitted.
 type App struct {
-	APIVersion string   `json:"apiVersion"`
-	Kind       string   `json:"kind"`
-	Metadata   Metadata `json:"metadata"`
-	App        string   `json:"app"`
-	// Application and the fields of the chart are empty for a disabled app, which has only its value files.
+	// APIVersion is always `kubectl-apl/v1`.
+	APIVersion string `json:"apiVersion"`
+	// Kind is always `App`.
+	Kind string `json:"kind"`
+	// Metadata identifies the app's Helm release.
+	Metadata Metadata `json:"metadata"`
+	// App is the name of the app, as `namespace/releaseName`.
+	App string `json:"app"`
+	// Application is the name of the app's Argo CD Application.
 	Application string `json:"application,omitempty"`
-	Chart       string `json:"chart,omitempty"`
-	// Version is the targetRevision. For a chart in apl-core, that is the version of the platform.
+	// Chart is the name of the chart.
+	Chart string `json:"chart,omitempty"`
+	// Version is the chart's `targetRevision`. For a chart in apl-core, this is the version of the platform.
 	Version string `json:"version,omitempty"`
-	// AppVersion is the version of the program that the chart installs. It is empty unless the chart is at hand.
+	// AppVersion is the chart's `appVersion`. It is omitted if the chart is not available.
 	AppVersion string `json:"appVersion,omitempty"`
-	RepoURL    string `json:"repoURL,omitempty"`
-	Path       string `json:"path,omitempty"`
-	// Overrides holds the keys of the custom file. It is nil if that cannot be read.
+	// RepoURL is the URL of the repository that contains the chart.
+	RepoURL string `json:"repoURL,omitempty"`
+	// Path is the chart's folder in its git repository.
+	Path string `json:"path,omitempty"`
+	// Overrides lists the keys that the app's `values.custom.yaml` sets. It is null if the file cannot be read.
 	Overrides []string `json:"overrides"`
-	// NeedAttention counts the overrides whose state is a warning. Read leaves it 0.
-	NeedAttention int   `json:"needAttention,omitempty"`
-	Files         Files `json:"files"`
-	// LastChange is the newest commit that changes one of the files. Uncommitted is true if one has changed since.
-	LastChange  *valuehistory.Commit `json:"lastChange,omitempty"`
-	Uncommitted bool                 `json:"uncommitted,omitempty"`
-	Findings    []finding.Finding    `json:"findings,omitempty"`
+	// NeedAttention is the number of overrides whose state causes a warning.
+	//
+	// Read leaves it 0.
+	NeedAttention int `json:"needAttention,omitempty"`
+	// Files has the paths of the app's files.
+	Files Files `json:"files"`
+	// LastChange is the newest commit that changes one of the app's files.
+	LastChange *valuehistory.Commit `json:"lastChange,omitempty"`
+	// Uncommitted is true if one of the app's files has uncommitted changes.
+	Uncommitted bool `json:"uncommitted,omitempty"`
+	// Findings lists the findings about the app.
+	Findings []finding.Finding `json:"findings,omitempty"`
 
 	source chart.Source
 }
 
-// Metadata names the app's Helm release.
+// Metadata identifies the Helm release of an app.
 type Metadata struct {
-	Name      string `json:"name"`
+	// Name is the name of the Helm release.
+	Name string `json:"name"`
+	// Namespace is the namespace of the Helm release.
 	Namespace string `json:"namespace"`
 }
 
-// Files holds the paths of those files of an app that exist.
+// Files has the paths of an app's files. A field is omitted if its file does not exist.
 type Files struct {
+	// Application is the path of the Application's manifest.
 	Application string `json:"application,omitempty"`
-	Managed     string `json:"managed,omitempty"`
-	Custom      string `json:"custom,omitempty"`
-	Overrides   string `json:"overrides,omitempty"`
+	// Managed is the path of `values.managed.yaml`, which has the values that the platform computes.
+	Managed string `json:"managed,omitempty"`
+	// Custom is the path of `values.custom.yaml`, which has your overrides.
+	Custom string `json:"custom,omitempty"`
+	// Overrides is the path of `overrides.yaml`, which lists the removed keys and the overrides that follow the platform.
+	Overrides string `json:"overrides,omitempty"`
 }
 
 // Select returns the named apps, or all of them. If a namespace is given, only its apps count, so that a release name

@@ -14,15 +14,22 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// List has the form of a Kubernetes list, so that kubectl's printers take it.
+// List lists the apps of an Argo CD repository.
+//
+// It has the form of a Kubernetes list, so that kubectl's printers take it.
 type List struct {
-	APIVersion string   `json:"apiVersion"`
-	Kind       string   `json:"kind"`
-	Items      []Listed `json:"items"`
-	// Assumed holds the apps that no known Application deploys, and those that sets have for what git does not show.
+	// APIVersion is always `kubectl-apl/v1`.
+	APIVersion string `json:"apiVersion"`
+	// Kind is always `SourceList`.
+	Kind string `json:"kind"`
+	// Items has one entry for each source of an Application.
+	Items []Listed `json:"items"`
+	// Assumed lists the assumed apps, which are charts and overlays that have no Application in git. The list includes the apps that
+	// an ApplicationSet generates from data outside git.
 	Assumed []Listed `json:"assumed,omitempty"`
 
-	// Unparsed holds the files that look like an Application or an ApplicationSet, and are not YAML.
+	// Unparsed lists the files that look like an Application or an ApplicationSet, but are not valid YAML because they contain
+	// template syntax.
 	Unparsed []string `json:"unparsed,omitempty"`
 	// namedSets holds the sets that the user has named, and of which no app is known.
 	namedSets []Listed
@@ -60,36 +67,51 @@ func (l *List) Applications() int {
 
 // Listed is one source of an Application.
 type Listed struct {
+	// APIVersion is always `kubectl-apl/v1`.
 	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
-	App        string `json:"app"`
-	// File and Line are the place of the Application, or of the set or chart that generates it.
+	// Kind is always `Source`.
+	Kind string `json:"kind"`
+	// App is the name of the app.
+	App string `json:"app"`
+	// File is the file of the Application, or of the ApplicationSet or chart that generates the Application.
 	File string `json:"file"`
-	Line int    `json:"line,omitempty"`
-	// Set is the ApplicationSet of an assumed app.
+	// Line is the line in `file` at which the Application is defined.
+	Line int `json:"line,omitempty"`
+	// Set is the name of the ApplicationSet that generates an assumed app.
 	Set string `json:"set,omitempty"`
-	// Tool is helm, kustomize, directory or plugin. It is "" if the source's folder is not available, and no option tells.
+	// Tool is `helm`, `kustomize`, `directory` or `plugin`. It is omitted if the tool is unknown.
+	//
+	// That is so if the source's folder is not available, and no option tells.
 	Tool string `json:"tool,omitempty"`
-	// RepoURL is "" for a folder of this repo.
-	RepoURL  string `json:"repoURL,omitempty"`
-	Path     string `json:"path,omitempty"`
-	Chart    string `json:"chart,omitempty"`
+	// RepoURL is the URL of the source's repository. It is omitted for a folder of the current repository.
+	RepoURL string `json:"repoURL,omitempty"`
+	// Path is the source's folder in its repository.
+	Path string `json:"path,omitempty"`
+	// Chart is the name of the source's Helm chart.
+	Chart string `json:"chart,omitempty"`
+	// Revision is the source's `targetRevision`.
 	Revision string `json:"revision,omitempty"`
-	// Cluster is "" for the cluster that Argo CD runs in.
-	Cluster   string `json:"cluster,omitempty"`
+	// Cluster is the destination cluster. It is omitted for the cluster that Argo CD runs in.
+	Cluster string `json:"cluster,omitempty"`
+	// Namespace is the destination namespace.
 	Namespace string `json:"namespace,omitempty"`
-	// EditFile takes the edit of a key that no layer sets yet. It is "" if the app has no such file of its own.
+	// EditFile is the file to which an edit adds a new key. It is omitted if the app does not have a values file of its own.
 	EditFile string `json:"editFile,omitempty"`
-	// OwnFiles holds all value files that can take an edit, lowest precedence first.
+	// OwnFiles lists the values files that an edit of the app can change, lowest precedence first.
 	OwnFiles []string `json:"ownFiles,omitempty"`
-	// ParentFile is the file of the parent chart that has values for the app alone, as far as names tell that. It is "" if the app
-	// has an EditFile or an EditFolder.
+	// ParentFile is the file of the parent chart that has values for only this app. It is omitted if the app has an `editFile` or an
+	// `editFolder`.
+	//
+	// Only names tell that the values are for the app alone.
 	ParentFile string `json:"parentFile,omitempty"`
-	// EditFolder is the folder of an app without a chart, if that has all files which can take an edit.
+	// EditFolder is the folder that contains all files that an edit can change, for an app without a chart.
 	EditFolder string `json:"editFolder,omitempty"`
-	// Problem says why the app cannot be rendered, as far as its files show that. Broken is true if Argo CD cannot either.
+	// Problem says why the plugin cannot render the app.
+	//
+	// It only covers what the app's files show.
 	Problem string `json:"problem,omitempty"`
-	Broken  bool   `json:"broken,omitempty"`
+	// Broken is true if Argo CD cannot render the app either.
+	Broken bool `json:"broken,omitempty"`
 
 	// SharedProblem stands for Problem in a list of apps that all lack a download, or is "".
 	SharedProblem string `json:"-"`

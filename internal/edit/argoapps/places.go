@@ -18,20 +18,25 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Place is where a layer of an app's values is written: a file of values, or a field of the Application in its file.
+// Place is a location of an app's Helm values: a values file, or a field of the Application.
 type Place struct {
+	// File is the path of the file.
 	File string `json:"file"`
-	// Field is the field of the Application's Helm options, or "" for a file of values.
+	// Field is the field of the Application's Helm options that contains the values, such as `valuesObject`. It is omitted for a
+	// values file.
 	Field string `json:"field,omitempty"`
-	// Line is that of a value in the generator of an ApplicationSet or in a file of a parent chart, or 0 for any other place.
+	// Line is present for a value in the generator of an ApplicationSet, or in a file of a parent chart. It is the line of the
+	// value.
 	Line int `json:"line,omitempty"`
-	// Apps holds all apps that read the place. Other places can share the slice.
+	// Apps lists all apps that read values from this location.
+	//
+	// Other places can share the slice.
 	Apps []string `json:"apps"`
-	// UnknownAppsOf names an ApplicationSet whose apps for the clusters that git does not show read the place too.
+	// UnknownAppsOf is the name of an ApplicationSet whose apps also read this location, in clusters that are not defined in git.
 	UnknownAppsOf string `json:"unknownAppsOf,omitempty"`
-	// Assumed holds the folders and value files among the readers that no known Application deploys.
+	// Assumed lists the folders and values files of the assumed apps that read this location.
 	Assumed []string `json:"assumed,omitempty"`
-	// Obstacle says why the place is never written, as in "it is encrypted", or is "".
+	// Obstacle says why the plugin never writes to this location, as in "it is encrypted".
 	Obstacle string `json:"obstacle,omitempty"`
 
 	kind    placeKind

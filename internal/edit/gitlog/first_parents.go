@@ -90,10 +90,12 @@ func (r *Repo) IsUnpushed(ctx context.Context, commit string) bool { return r.Un
 // Blobs returns a reader of the versions of files. The caller closes it.
 func (r *Repo) Blobs() *gitcmd.Blobs { return &gitcmd.Blobs{Git: r.git} }
 
-// Preceding is the newest change before the period of --since. Git records no pushes, so a fast-forward can have brought it to the
-// branch long after its time.
+// Preceding is the newest change before the period of `--since`. Git does not record pushes, so the commit might have been
+// pushed much later than its date.
 type Preceding struct {
-	ID      string    `json:"commit"`
+	// ID is the hash of the commit.
+	ID string `json:"commit"`
+	// Arrived is the time at which the commit was added to the branch: its committer date, or the date of the merge.
 	Arrived time.Time `json:"arrived"`
 }
 
@@ -105,10 +107,12 @@ func (c Commit) Preceding() *Preceding {
 	return &Preceding{ID: c.ID, Arrived: c.Arrived}
 }
 
-// Behind says that the upstream branch, as it was last fetched, has commits that HEAD lacks.
+// Behind says that the upstream branch had commits at the last fetch that your branch does not have.
 type Behind struct {
+	// Upstream is the name of the upstream branch.
 	Upstream string `json:"upstream"`
-	Commits  int    `json:"commits"`
+	// Commits is the number of commits that only the upstream branch has.
+	Commits int `json:"commits"`
 }
 
 // Behind returns nil if HEAD has all commits of its upstream branch, or has no such branch. With paths, only the commits that

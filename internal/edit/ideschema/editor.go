@@ -41,12 +41,16 @@ func ConfigSchema() []byte {
 	return bytes.Replace(configSchema, []byte(`["RULES"]`), []byte(phrase.JSON(ids)), 1)
 }
 
-// Result is what Write did. As JSON, it is the server's setting, which includes the schemas of earlier runs.
+// Result is the setting that tells the YAML language server of your editor which schemas to use. It includes the schemas of
+// earlier runs.
+//
+// Write returns it.
 type Result struct {
 	Apps, Written int               `json:"-"`
 	Findings      []finding.Finding `json:"-"`
 	VSCode        bool              `json:"-"` // VSCodeSettings has the setting.
-	Schemas       map[string]string `json:"yaml.schemas"`
+	// Schemas maps each schema to the file that the schema describes.
+	Schemas map[string]string `json:"yaml.schemas"`
 }
 
 // Request is the input of Write.

@@ -45,63 +45,6 @@ type Query struct {
 	Cluster facts.Cluster
 }
 
-// KeyList is the result of Search. Secrets are masked.
-type KeyList struct {
-	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
-	Search     string `json:"search"`
-	// Keys starts with the best matches.
-	Keys []Key `json:"keys"`
-	// Findings names what could not be searched.
-	Findings []finding.Finding `json:"findings,omitempty"`
-	// NotSearched holds the apps that are left out, outside a values repo.
-	NotSearched []LeftOut `json:"notSearched,omitempty"`
-	// Searched counts the other apps.
-	Searched int `json:"-"`
-}
-
-// LeftOut is an app that a search has not looked at.
-type LeftOut struct {
-	App    string `json:"app"`
-	Reason string `json:"reason"`
-}
-
-// The reasons of a LeftOut.
-const (
-	NoChart   = "no-chart"
-	NotLoaded = "not-loaded"
-	Assumed   = "assumed"
-)
-
-// Key is a key that a custom file can set.
-type Key struct {
-	App  string `json:"app"`
-	Path string `json:"path"`
-	// Type is the type in the chart's schema, or else that of the key's value.
-	Type string `json:"type"`
-	// Each of these is nil if its layer does not set the key.
-	Default *any `json:"default,omitempty"`
-	Managed *any `json:"managed,omitempty"`
-	Custom  *any `json:"custom,omitempty"`
-	// Enum holds the values that the chart's schema allows, if it lists them.
-	Enum        []any  `json:"enum,omitempty"`
-	Description string `json:"description,omitempty"`
-
-	match match
-}
-
-// setLayerValue sets Default, Managed or Custom, for the layer 0, 1 or 2.
-func (k *Key) setLayerValue(layer int, value any) {
-	switch layer {
-	case 0:
-		k.Default = &value
-	case 1:
-		k.Managed = &value
-	case 2:
-		k.Custom = &value
-	}
-}
-
 // match tells where a key has the words. Better matches are lower.
 type match int
 

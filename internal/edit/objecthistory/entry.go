@@ -23,7 +23,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 )
 
-// Entry is a commit that changed the objects of the app, or that may have.
+// Entry is a commit that changed, or may have changed, the objects of an app.
 type Entry struct {
 	valuehistory.Commit
 	Effect
@@ -35,38 +35,49 @@ type Effect struct {
 	IsFirst bool `json:"first,omitempty"`
 	// IsRemoved is true if the commit removes the app.
 	IsRemoved bool `json:"removed,omitempty"`
-	// IsMoved is true if the commit sends objects to another cluster or namespace, through the destination of the app.
-	IsMoved bool     `json:"moved,omitempty"`
+	// IsMoved is true if the commit changes the app's destination, which moves objects to another cluster or namespace.
+	IsMoved bool `json:"moved,omitempty"`
+	// Objects lists the objects that the commit adds, changes or removes.
 	Objects []Object `json:"objects,omitempty"`
-	Images  []Image  `json:"images,omitempty"`
-	// Fields holds the changed fields other than those images.
+	// Images lists the changed container images.
+	Images []Image `json:"images,omitempty"`
+	// Fields lists the changed fields other than container images.
 	Fields []Field `json:"fields,omitempty"`
-	// Problem says why the objects were not compared, or is "".
+	// Problem says why the objects were not compared.
 	Problem string `json:"problem,omitempty"`
 }
 
 // Object is an object that a commit adds, changes or removes.
 type Object struct {
-	// Object is its KIND/NAME.
-	Object string          `json:"object"`
+	// Object is the object, as `kind/name`.
+	Object string `json:"object"`
+	// Change is one of `added`, `removed` and `changed`.
 	Change manifest.Change `json:"change"`
 }
 
-// Image is the change of a container's image. Before is "" for a new container, and After for a removed one.
+// Image is a change of a container's image.
 type Image struct {
-	Object    string `json:"object"`
+	// Object is the object, as `kind/name`.
+	Object string `json:"object"`
+	// Container is the name of the container.
 	Container string `json:"container"`
-	Before    string `json:"before,omitempty"`
-	After     string `json:"after,omitempty"`
+	// Before is the image before the commit. It is omitted for a new container.
+	Before string `json:"before,omitempty"`
+	// After is the image after the commit. It is omitted for a removed container.
+	After string `json:"after,omitempty"`
 }
 
-// Field is a changed field of an object, which is named as KIND/NAME. Before or After is nil where the object lacks the field.
+// Field is a field of an object that a commit changes.
 type Field struct {
+	// Object is the object, as `kind/name`.
 	Object string `json:"object"`
-	Path   string `json:"path"`
-	Before any    `json:"before,omitempty"`
-	After  any    `json:"after,omitempty"`
-	// Lines takes the place of both for a text. It has the removed lines after a minus, and the added ones after a plus.
+	// Path is the path of the field.
+	Path string `json:"path"`
+	// Before is the value before the commit. It is omitted if the commit adds the field.
+	Before any `json:"before,omitempty"`
+	// After is the value after the commit. It is omitted if the commit removes the field.
+	After any `json:"after,omitempty"`
+	// Lines lists the removed (`-`) and added (`+`) lines of a long text. It replaces `before` and `after`.
 	Lines []string `json:"lines,omitempty"`
 }
 

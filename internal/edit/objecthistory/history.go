@@ -22,23 +22,31 @@ import (
 // without changing the app.
 const lookedAtPerEntry = 50
 
-// History lists the commits that changed the objects of an app, newest first. Secrets are masked.
+// History lists the commits that changed the objects of an app.
+//
+// Secrets are masked. The caller sets Undo and UndoNote from Last.
 type History struct {
+	// APIVersion is always `kubectl-apl/v1`.
 	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
-	App        string `json:"app"`
-	// Path is the part of a field's path that the entries are limited to.
-	Path    string  `json:"path,omitempty"`
+	// Kind is always `ObjectHistory`.
+	Kind string `json:"kind"`
+	// App is the name of the app.
+	App string `json:"app"`
+	// Path is the part of a field's path that you limited the history to.
+	Path string `json:"path,omitempty"`
+	// Entries has one entry for each commit, newest first.
 	Entries []Entry `json:"entries"`
-	// More is true if the limit has kept older commits from being looked at.
-	More      bool              `json:"more,omitempty"`
-	Behind    *gitlog.Behind    `json:"behind,omitempty"`
+	// More is true if the command reached its limit before it had examined all older commits.
+	More bool `json:"more,omitempty"`
+	// Behind is present if the upstream branch has commits that your clone does not have.
+	Behind *gitlog.Behind `json:"behind,omitempty"`
+	// Preceding is the newest change before the period that you selected with `--since`.
 	Preceding *gitlog.Preceding `json:"preceding,omitempty"`
-	// Undo takes back the first entry. UndoNote says what else that does, or why there is no such command. The caller sets both
-	// from Last.
-	Undo     finding.Advice `json:"undo,omitempty"`
-	UndoNote string         `json:"undoNote,omitempty"`
-	// GoBack does the same with set image, if the first entry changes only images.
+	// Undo is the `kubectl apl undo` command that reverts the first entry.
+	Undo finding.Advice `json:"undo,omitempty"`
+	// UndoNote describes any side effect of the command in `undo`, or says why there is no command.
+	UndoNote string `json:"undoNote,omitempty"`
+	// GoBack is a `set image --from` command that reverts the first entry. It is present if that entry changes only images.
 	GoBack finding.Advice `json:"goBack,omitempty"`
 	// Last is the change of the first entry. It is nil if there is none to take back.
 	Last *Undo `json:"-"`

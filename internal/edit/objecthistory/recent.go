@@ -13,29 +13,38 @@ import (
 // lookedAtPerCommit is lookedAtPerEntry for all apps, where each commit costs as much as the repository has.
 const lookedAtPerCommit = 10
 
-// Recent lists the latest commits that change any app, newest first. Secrets are masked.
+// Recent lists the latest commits that change any app.
+//
+// Secrets are masked. The caller sets Undo and UndoNote.
 type Recent struct {
-	APIVersion string        `json:"apiVersion"`
-	Kind       string        `json:"kind"`
-	Entries    []RecentEntry `json:"entries"`
-	// More is true if the limit has kept older commits from being looked at.
-	More      bool              `json:"more,omitempty"`
-	Behind    *gitlog.Behind    `json:"behind,omitempty"`
+	// APIVersion is always `kubectl-apl/v1`.
+	APIVersion string `json:"apiVersion"`
+	// Kind is always `RepoHistory`.
+	Kind string `json:"kind"`
+	// Entries has one entry for each commit, newest first.
+	Entries []RecentEntry `json:"entries"`
+	// More is true if the command reached its limit before it had examined all older commits.
+	More bool `json:"more,omitempty"`
+	// Behind is present if the upstream branch has commits that your clone does not have.
+	Behind *gitlog.Behind `json:"behind,omitempty"`
+	// Preceding is the newest change before the period that you selected with `--since`.
 	Preceding *gitlog.Preceding `json:"preceding,omitempty"`
-	// Undo and UndoNote are as in History. The caller sets them if the first entry removes an app.
-	Undo     finding.Advice `json:"undo,omitempty"`
-	UndoNote string         `json:"undoNote,omitempty"`
+	// Undo is present if the first entry removes an app that the platform does not manage. It is the command that restores the app.
+	Undo finding.Advice `json:"undo,omitempty"`
+	// UndoNote describes any side effect of the command in `undo`, or says why there is no command.
+	UndoNote string `json:"undoNote,omitempty"`
 }
 
 // RecentEntry is a commit with the apps that it changes.
 type RecentEntry struct {
 	valuehistory.RecentEntry
-	// Effects holds what the commit does to the objects of each app that App Platform does not compute.
+	// Effects says how the commit changes the objects of each app that the platform does not manage.
 	Effects []AppEffect `json:"effects,omitempty"`
 }
 
 // AppEffect is the effect of a commit on one app.
 type AppEffect struct {
+	// App is the name of the app.
 	App string `json:"app"`
 	Effect
 }

@@ -28,16 +28,20 @@ func withValidate(cause string) finding.Advice {
 	return finding.Advicef("%s; run %s", cause, finding.Command("kubectl apl validate"))
 }
 
-// LeftOutApp is an app whose workloads are unknown.
+// LeftOutApp is an app whose workloads are unknown, because the plugin could not render the app.
 type LeftOutApp struct {
+	// App is the name of the app.
 	App string `json:"app"`
-	// Reason lacks the app's name, so that a report can group the apps by it.
+	// Reason says why the plugin could not render the app.
+	//
+	// It lacks the app's name, so that a report can group the apps by it.
 	Reason string `json:"reason"`
 	// SharedReason stands for Reason in a list of apps that all lack a download, or is "".
 	SharedReason string `json:"-"`
 	// Advice has the commands in Reason, if there are any.
 	Advice finding.Advice `json:"-"`
-	// Broken is true if Argo CD cannot render the app either. It is false if only this run cannot, as without the chart.
+	// Broken is true if Argo CD cannot render the app either. It is false if only the plugin cannot, for example because the chart
+	// is not available.
 	Broken bool `json:"broken"`
 }
 

@@ -12,32 +12,49 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// ContainerList has the form of a Kubernetes list, so that kubectl's printers take it. Secrets are masked.
+// ContainerList lists the containers of the selected apps.
+//
+// It has the form of a Kubernetes list, so that kubectl's printers take it. Secrets are masked.
 type ContainerList struct {
-	APIVersion string            `json:"apiVersion"`
-	Kind       string            `json:"kind"`
-	Items      []ListedContainer `json:"items"`
-	LeftOut    []LeftOutApp      `json:"leftOut,omitempty"`
+	// APIVersion is always `kubectl-apl/v1`.
+	APIVersion string `json:"apiVersion"`
+	// Kind is always `ContainerList`.
+	Kind string `json:"kind"`
+	// Items has one entry for each container.
+	Items []ListedContainer `json:"items"`
+	// LeftOut lists the apps that the plugin could not render.
+	LeftOut []LeftOutApp `json:"leftOut,omitempty"`
 }
 
-// ListedContainer is a container of a workload. A request or a limit that its manifest lacks is "".
+// ListedContainer is a container of a workload. A replica count, request or limit is omitted if the manifests do not set it.
 type ListedContainer struct {
+	// APIVersion is always `kubectl-apl/v1`.
 	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
-	App        string `json:"app"`
-	// Assumed is true if git does not show the app's Application. The workload may not exist, and its name can be made up.
-	Assumed   bool   `json:"assumed,omitempty"`
+	// Kind is always `Container`.
+	Kind string `json:"kind"`
+	// App is the name of the app.
+	App string `json:"app"`
+	// Assumed is true if the app has no Application in git. In that case, the workload might not exist, or might have another name.
+	Assumed bool `json:"assumed,omitempty"`
+	// Namespace is the namespace of the workload.
 	Namespace string `json:"namespace"`
-	// Workload is the KIND/NAME that set takes as a target.
-	Workload  string `json:"workload"`
+	// Workload is the workload, as `kind/name`. You can pass this name to `kubectl apl set`.
+	Workload string `json:"workload"`
+	// Container is the name of the container.
 	Container string `json:"container"`
-	Init      bool   `json:"init"`
+	// Init is true for an init container.
+	Init bool `json:"init"`
 	workload.Scale
-	CPURequest    string `json:"cpuRequest,omitempty"`
-	CPULimit      string `json:"cpuLimit,omitempty"`
+	// CPURequest is the CPU request, as a Kubernetes quantity.
+	CPURequest string `json:"cpuRequest,omitempty"`
+	// CPULimit is the CPU limit, as a Kubernetes quantity.
+	CPULimit string `json:"cpuLimit,omitempty"`
+	// MemoryRequest is the memory request, as a Kubernetes quantity.
 	MemoryRequest string `json:"memoryRequest,omitempty"`
-	MemoryLimit   string `json:"memoryLimit,omitempty"`
-	// OtherResources holds the further requests and limits, under names such as limits.ephemeral-storage.
+	// MemoryLimit is the memory limit, as a Kubernetes quantity.
+	MemoryLimit string `json:"memoryLimit,omitempty"`
+	// OtherResources has the requests and limits for resources other than CPU and memory, with keys such as
+	// `limits.ephemeral-storage`.
 	OtherResources map[string]string `json:"otherResources,omitempty"`
 }
 

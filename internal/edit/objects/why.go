@@ -19,44 +19,58 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// FieldOrigin says which keys set a field of a rendered object. Secrets are masked.
+// FieldOrigin says which Helm values set a field of a rendered object.
+//
+// Secrets are masked.
 type FieldOrigin struct {
+	// APIVersion is always `kubectl-apl/v1`.
 	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
+	// Kind is always `FieldOrigin`.
+	Kind string `json:"kind"`
 	appedit.ObjectName
+	// Field is the path of the field that you asked about.
 	Field string `json:"field"`
-	// Value is nil if the object lacks the field. Hint may then suggest another one.
+	// Value is the value of the field. It is null if the object does not have the field.
+	//
+	// Hint may then suggest another one.
 	Value any    `json:"value"`
 	Hint  string `json:"-"`
 	// Template is the chart's file that renders the object.
 	Template string `json:"template"`
-	// Source describes the source of an app that is no chart. Its Keys are paths in manifests, patches and kustomizations.
+	// Source describes the source of an app without a chart, such as a Kustomize folder. For these apps, `keys` has paths in
+	// manifests, patches and kustomizations.
 	Source string `json:"source,omitempty"`
 	// Place names the line of the template that has the field, with the keys that it reads there. IsConstant is true if
 	// the line has the field's value itself.
-	Place      string     `json:"-"`
-	IsConstant bool       `json:"-"`
-	Keys       []FieldKey `json:"keys"`
-	// Notes holds sentences about what else decides the field.
+	Place      string `json:"-"`
+	IsConstant bool   `json:"-"`
+	// Keys lists the keys that set the field. The list includes the keys that have no value yet, but would change the field if you
+	// set them.
+	Keys []FieldKey `json:"keys"`
+	// Notes lists remarks about what else determines the field.
 	Notes []string `json:"notes,omitempty"`
-	// Next is the command that leads to the autoscaler which sets the field in the cluster, or "". No key has a Command then.
+	// Next is present if an autoscaler sets the field in the cluster. It is the command that shows where the autoscaler's bounds are
+	// set. In that case, no entry of `keys` has a `command`.
 	Next finding.Advice `json:"next,omitempty"`
-	// Incomplete is true if the search has stopped at a limit.
+	// Incomplete is true if the search stopped early at one of its limits. In that case, `keys` might be incomplete.
 	Incomplete bool `json:"incomplete,omitempty"`
 }
 
-// FieldKey is a key that reaches a field.
+// FieldKey is a key that sets a field of an object.
 type FieldKey struct {
-	// Fields holds the field, or the scalars inside it that the key reaches.
+	// Fields lists the fields that the key sets: the requested field, or scalar fields inside it.
 	Fields []string `json:"fields"`
-	Key    string   `json:"key"`
-	// Set is false for an empty key, which would replace what the template writes.
-	Set   bool `json:"set"`
-	Value any  `json:"value"`
-	// Origin is nil if no file has the key.
+	// Key is the path of the key.
+	Key string `json:"key"`
+	// Set is false if the key has no value yet. A value for the key would replace what the template writes.
+	Set bool `json:"set"`
+	// Value is the current value of the key.
+	Value any `json:"value"`
+	// Origin says where the key is set. It is omitted if no file sets the key.
 	Origin *origin.Origin `json:"origin,omitempty"`
 	appedit.ValuePast
-	// Command changes the key, once its placeholder in capitals is replaced. It is empty if no file can take the edit.
+	// Command is a command that changes the key. Replace the placeholder in capital letters before you run it. The field is empty if
+	// the plugin cannot write the key to any file.
 	Command finding.Advice `json:"command"`
 	// NeedsFile is true if the command has --file, because none of the app's own files can take the edit.
 	NeedsFile bool `json:"-"`

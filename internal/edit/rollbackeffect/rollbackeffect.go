@@ -30,10 +30,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// Result is the plan of a rollback, with what it does to the objects.
+// Result describes the rollback of each selected Application, and how the rollback changes the apps' objects.
 type Result struct {
 	*rollback.Plan
-	// Effect is nil if no app gets other values or another chart.
+	// Effect shows how the apps' objects change. It is present if the rollback changes an app's values or its chart.
 	Effect *result.Report `json:"effect,omitempty"`
 }
 

@@ -45,12 +45,14 @@ type Options struct {
 	Dir string
 }
 
-// Result is an undo that is checked, and not written yet. The caller must call Close.
+// Result describes the edit that reverts a commit, or says why no edit can revert it.
+//
+// The undo is checked, and not written yet. The caller must call Close.
 type Result struct {
 	*appedit.Edits
-	// Later is a later commit that has changed one of the same fields or lines, or "".
+	// Later is a later commit that has changed one of the same fields or lines.
 	Later string `json:"laterCommit,omitempty"`
-	// Next holds the steps after a Refusal.
+	// Next lists what you can do if no edit can revert the commit.
 	Next []finding.Advice `json:"next,omitempty"`
 
 	// Commit is the ID of the commit that is taken back. It has only the start of that ID if DoneBy is set.

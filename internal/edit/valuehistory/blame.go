@@ -10,21 +10,24 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Blame is a report of values in which each has its last change.
+// Blame lists the effective Helm values of an app, each with the commit that last changed it.
 type Blame struct {
 	*origin.Report
-	Values  []BlamedLeaf `json:"values"`
+	// Values lists the values that the chart's templates receive, sorted by path.
+	Values []BlamedLeaf `json:"values"`
+	// Removed lists the keys that Helm removes because they are set to `null`.
 	Removed []BlamedLeaf `json:"removed,omitempty"`
 }
 
-// BlamedLeaf is a value with its last change.
+// BlamedLeaf is one Helm value with its origin and its last change.
 type BlamedLeaf struct {
 	origin.Leaf
-	// LastChange has only the changes of this value. It is nil for a default of the chart that no value file ever
-	// replaced, and for a value that is not committed.
-	LastChange  *Entry `json:"lastChange,omitempty"`
-	Uncommitted bool   `json:"uncommitted,omitempty"`
-	// Items has the last change of each item, if the value is a list.
+	// LastChange is the commit that last changed the value, and lists only the changes of this value. It is omitted for an
+	// uncommitted value, and for a chart default that was never overridden.
+	LastChange *Entry `json:"lastChange,omitempty"`
+	// Uncommitted is true if the value differs from the value in `HEAD`.
+	Uncommitted bool `json:"uncommitted,omitempty"`
+	// Items lists the items of a list value, each with its own last change.
 	Items []BlamedLeaf `json:"items,omitempty"`
 }
 

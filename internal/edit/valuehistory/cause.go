@@ -21,14 +21,18 @@ const (
 	Unknown    Cause = "unknown" // A shallow clone starts at the commit, which stands for all earlier ones.
 )
 
-// Setting is a commit that edits the platform's settings, as the console does.
+// Setting is a commit that edits the platform's settings, such as a commit by the platform's web console.
 type Setting struct {
-	Commit  string `json:"commit"`
-	User    string `json:"user"`
+	// Commit is the hash of the commit.
+	Commit string `json:"commit"`
+	// User is the user who changed the settings.
+	User string `json:"user"`
+	// Subject is the first line of the commit message.
 	Subject string `json:"subject"`
-	// Earlier is true if the app was updated after this commit already, so that it is probably not the cause.
+	// Earlier is true if the app was already updated once after this commit. In that case, the commit is probably not the cause of
+	// the current update.
 	Earlier bool `json:"earlier,omitempty"`
-	// SetsVersion is true if the commit sets the platform's version to the one that the app is upgraded to.
+	// SetsVersion is true if the commit sets the platform version that the app is upgraded to.
 	SetsVersion bool `json:"setsVersion,omitempty"`
 }
 

@@ -20,15 +20,23 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Report lists the changes of an app, newest first. Secrets are masked.
+// Report lists the commits that changed the values or the chart of a platform app.
+//
+// Secrets are masked.
 type Report struct {
+	// APIVersion is always `kubectl-apl/v1`.
 	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
-	App        string `json:"app"`
-	// Path is the key that the entries are limited to.
-	Path      string            `json:"path,omitempty"`
-	Entries   []Entry           `json:"entries"`
-	Behind    *gitlog.Behind    `json:"behind,omitempty"`
+	// Kind is always `AppHistory`.
+	Kind string `json:"kind"`
+	// App is the name of the app, as `namespace/releaseName`.
+	App string `json:"app"`
+	// Path is the key that you limited the history to.
+	Path string `json:"path,omitempty"`
+	// Entries has one entry for each commit, newest first.
+	Entries []Entry `json:"entries"`
+	// Behind is present if the upstream branch has commits that your clone does not have.
+	Behind *gitlog.Behind `json:"behind,omitempty"`
+	// Preceding is the newest change before the period that you selected with `--since`.
 	Preceding *gitlog.Preceding `json:"preceding,omitempty"`
 }
 
@@ -42,54 +50,75 @@ func (r *Report) KeepSince(since time.Time) {
 	r.Entries = slices.DeleteFunc(r.Entries, isOlder)
 }
 
-// Commit says who made a commit, when and why. Whoever can push can forge all of that, as with any author in git.
+// Commit says who made a commit, when and why. As with any author in git, anyone who can push can forge this information.
 type Commit struct {
-	ID     string    `json:"commit"`
-	Author string    `json:"author,omitempty"`
-	Date   time.Time `json:"date"`
-	// Arrived is when the commit came to the branch, by a rebase or a merge. It is zero where a command does not look for that.
+	// ID is the hash of the commit.
+	ID string `json:"commit"`
+	// Author is the author of the commit.
+	Author string `json:"author,omitempty"`
+	// Date is the author date of the commit.
+	Date time.Time `json:"date"`
+	// Arrived is the time at which the commit was added to the branch: its committer date, or the date of the merge. Not every
+	// command reports this time.
 	Arrived time.Time `json:"arrived,omitzero"`
-	Subject string    `json:"subject,omitempty"`
-	// Body is the rest of a message that a person wrote.
-	Body      string `json:"body,omitempty"`
-	Cause     Cause  `json:"cause"`
+	// Subject is the first line of the commit message.
+	Subject string `json:"subject,omitempty"`
+	// Body is the rest of the commit message, if a person wrote the message.
+	Body string `json:"body,omitempty"`
+	// Cause says why the commit was made. `edit` is a change by a person, and `platform` is an update by apl-controller or
+	// `reconcile`. `submission`, `move` and `rollback` are the commits of `collect`, `migrate` and `rollback`. The oldest commit of
+	// a shallow clone has the cause `unknown`.
+	Cause Cause `json:"cause"`
+	// Submitter is the user who sent the values with `kubectl apl submit`.
 	Submitter string `json:"submitter,omitempty"`
 }
 
-// Entry is what one commit did to the app.
+// Entry describes what one commit changed in an app.
 type Entry struct {
 	Commit
-	// Follows holds the edits of the settings that can have led the platform to this commit, newest first. The edit that
-	// caused an upgrade comes before all others.
+	// Follows lists the earlier commits to the platform's settings that may have caused this update of the app, newest first. If a
+	// commit caused an upgrade, it is the first entry.
 	Follows []Setting `json:"follows,omitempty"`
-	Event   Event     `json:"event,omitempty"`
-	// Chart has the changed fields of the chart's source, such as targetRevision.
-	Chart   []Change `json:"chart,omitempty"`
+	// Event says what the commit did to the app's files. `added` means that it added the values files for the first time, `removed`
+	// that it deleted them, and `returned` that it added them again. `disabled` means that it deleted the Application file, and
+	// `enabled` that it added the Application file again.
+	Event Event `json:"event,omitempty"`
+	// Chart lists the changed fields of the Application's chart source, such as `targetRevision`.
+	Chart []Change `json:"chart,omitempty"`
+	// Changes lists the changed values.
 	Changes []Change `json:"changes"`
-	// Unreadable says why files of this commit were not read. Their changes count for the commit that repairs them.
+	// Unreadable has an error message for each file of the commit that could not be read. The changes in such a file are listed
+	// under the commit that repairs the file.
 	Unreadable []string `json:"unreadable,omitempty"`
-	// Undo is a command that undoes the listed changes. UndoNote says what else it does, or why there is none.
-	Undo     finding.Advice `json:"undo,omitempty"`
-	UndoNote string         `json:"undoNote,omitempty"`
+	// Undo is a command that reverts the changes of this entry.
+	Undo finding.Advice `json:"undo,omitempty"`
+	// UndoNote describes any side effect of the command in `undo`, or says why there is no command.
+	UndoNote string `json:"undoNote,omitempty"`
 }
 
 // Change is a value that a commit added, changed or removed.
 type Change struct {
+	// Path is the key of the value.
 	Path string `json:"path"`
-	// Before and After are nil where no value file sets the key.
+	// Before is the value before the commit. It is omitted if no values file set the key.
 	Before *Value `json:"before,omitempty"`
-	After  *Value `json:"after,omitempty"`
-	// Items says what changes inside a list that the app had before and after.
+	// After is the value after the commit. It is omitted if no values file sets the key.
+	After *Value `json:"after,omitempty"`
+	// Items lists the changes inside a list that exists both before and after the commit.
 	Items []ItemChange `json:"items,omitempty"`
-	// By is the console user or the submitter if git tells who that was, and otherwise the commit's author.
+	// By is the user who made the change in the platform's web console, or who submitted it. If git does not record that user, it is
+	// the commit's author.
 	By string `json:"by,omitempty"`
 	// Superseded is true if a later commit or a merge has replaced the value.
 	Superseded bool `json:"superseded,omitempty"`
 }
 
-// Value is a value, with the layer that it came from.
+// Value is a Helm value, and says where the value was set.
 type Value struct {
-	Value any          `json:"value"`
+	// Value is the value itself.
+	Value any `json:"value"`
+	// Layer is the type of source that sets the value. `default` is the chart's defaults, `managed` is the platform's values, and
+	// `custom` is your overrides. `helm` is an empty map that Helm creates for a subchart.
 	Layer origin.Layer `json:"layer,omitempty"`
 }
 

@@ -8,12 +8,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// ItemChange is a change inside a list. Its path names items by their identity.
+// ItemChange is a change inside a list.
 type ItemChange struct {
+	// Path is the path of the changed item or field. It identifies a list item by a field such as its name.
 	Path string `json:"path"`
-	// Before and After are nil where the list lacks the item or the field.
+	// Before is the value before the commit. It is omitted if the commit adds the item or the field.
 	Before *Value `json:"before,omitempty"`
-	After  *Value `json:"after,omitempty"`
+	// After is the value after the commit. It is omitted if the commit removes the item or the field.
+	After *Value `json:"after,omitempty"`
 }
 
 // itemChanges returns what a change does to the items of a list that both of its sides have. Its values must be masked.

@@ -21,17 +21,22 @@ import (
 // RecentEntry is a commit with the apps whose files it changes.
 type RecentEntry struct {
 	Commit
+	// Apps lists the apps that the commit changes.
 	Apps []string `json:"apps"`
-	// Values holds what the commit does to the values of each app. It is nil for a commit of more than a few apps, such as an upgrade.
+	// Values says how the commit changes the chart and the values of each platform app. It is omitted if the commit changes more
+	// than three apps, as an upgrade does.
 	Values []AppValues `json:"values,omitempty"`
-	// Undo is the command that takes back a change of overrides. It is empty for any other commit.
+	// Undo is the command that reverts the commit. It is present if the commit changes overrides.
 	Undo finding.Advice `json:"undo,omitempty"`
 }
 
-// AppValues is what one commit does to the chart and the values of one app.
+// AppValues says how one commit changes the chart and the values of one app.
 type AppValues struct {
-	App     string   `json:"app"`
-	Chart   []Change `json:"chart,omitempty"`
+	// App is the name of the app, as `namespace/releaseName`.
+	App string `json:"app"`
+	// Chart lists the changed fields of the Application's chart source, such as `targetRevision`.
+	Chart []Change `json:"chart,omitempty"`
+	// Changes lists the changed values.
 	Changes []Change `json:"changes"`
 }
 

@@ -25,11 +25,15 @@ const (
 
 // Scale is what the manifests say about the number of a workload's pods. A number that they do not give is nil.
 type Scale struct {
+	// Scaling says what decides the number of pods. With `fixed`, the manifest sets the number, and with `autoscaler`, an autoscaler
+	// does. With `default`, the manifest leaves the number to Kubernetes or to an operator. `per-node` means one pod on each
+	// matching node. `none` is for a kind without replicas, such as a Job. `invalid` means that the replica count is not a number.
 	Scaling Scaling `json:"scaling"`
-	// Replicas is only set with ScalingFixed.
+	// Replicas is the number of replicas, if `scaling` is `fixed`.
 	Replicas *int `json:"replicas,omitempty"`
-	// MinReplicas and MaxReplicas are the bounds of an autoscaler.
+	// MinReplicas is the autoscaler's lower bound, if `scaling` is `autoscaler`.
 	MinReplicas *int `json:"minReplicas,omitempty"`
+	// MaxReplicas is the autoscaler's upper bound, if `scaling` is `autoscaler`.
 	MaxReplicas *int `json:"maxReplicas,omitempty"`
 }
 

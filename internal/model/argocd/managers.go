@@ -4,8 +4,9 @@ import "slices"
 
 // Manager is a field manager, as recorded in managedFields.
 type Manager struct {
+	// Name is the name of the field manager.
 	Name string `json:"name"`
-	// Operation is Apply or Update. It is empty if the manager was inferred from the last-applied annotation.
+	// Operation is `Apply` or `Update`. It is omitted if the field manager was inferred from the last-applied annotation.
 	Operation string `json:"operation,omitempty"`
 }
 

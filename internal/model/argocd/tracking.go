@@ -43,12 +43,13 @@ func DefaultMethod(version string) (m Method, known bool) {
 	return ByLabel, known
 }
 
-// Tracking holds the settings with which Argo CD maps objects to Applications.
+// Tracking has the settings with which Argo CD maps objects to Applications.
 type Tracking struct {
+	// Method is the value of `application.resourceTrackingMethod` in `argocd-cm`.
 	Method Method `json:"method"`
 	// LabelKey is the key of the instance label.
 	LabelKey string `json:"labelKey"`
-	// InstallationID distinguishes Argo CD installations that share a cluster. It may be empty.
+	// InstallationID distinguishes Argo CD installations that share a cluster.
 	InstallationID string `json:"installationID,omitempty"`
 }
 

@@ -28,12 +28,18 @@ type Text struct {
 	Namespace string
 }
 
-// ID identifies an object. It omits the API version, so an object keeps its ID when its version changes.
+// ID identifies a Kubernetes object.
+//
+// It omits the API version, so an object keeps its ID when its version changes.
 type ID struct {
-	Group     string `json:"group,omitempty"`
-	Kind      string `json:"kind"`
+	// Group is the API group of the object. It is omitted for the core group.
+	Group string `json:"group,omitempty"`
+	// Kind is the kind of the object.
+	Kind string `json:"kind"`
+	// Namespace is the namespace of the object, if it has one.
 	Namespace string `json:"namespace,omitempty"`
-	Name      string `json:"name"`
+	// Name is the name of the object.
+	Name string `json:"name"`
 }
 
 // String formats the ID like "Deployment.apps web/frontend".

@@ -42,18 +42,24 @@ const (
 	Refused Action = "refused"
 )
 
-// Plan describes what happens to each uncollected submission. Its exported fields contain no secrets.
+// Plan describes what `collect` does with each pending submission. A submission is a ConfigMap with a new `values.custom.yaml`
+// for an app.
+//
+// Its exported fields contain no secrets.
 type Plan struct {
+	// APIVersion is always `kubectl-apl/v1`.
 	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
-	// Submissions is sorted by app and ConfigMap name.
+	// Kind is always `CollectPlan`.
+	Kind string `json:"kind"`
+	// Submissions has one entry for each submission, sorted by app and ConfigMap name.
 	Submissions []Submission `json:"submissions"`
-	Summary     Summary      `json:"summary"`
-	// Commit is the hash of the new commit, or empty if none was made.
+	// Summary counts the submissions by their action.
+	Summary Summary `json:"summary"`
+	// Commit is the hash of the new commit, if the command made one.
 	Commit string `json:"commit,omitempty"`
-	// Git lists why the commit needs the git binary. It is empty if the binary is not needed.
+	// Git lists the reasons why the plugin has to run the `git` program to commit, such as git hooks, commit signing or filters.
 	Git []string `json:"git,omitempty"`
-	// Pushed describes the push. It is nil if nothing was pushed.
+	// Pushed describes the push. It is omitted if nothing was pushed.
 	Pushed *migrate.Pushed `json:"pushed,omitempty"`
 
 	repo Repo
@@ -62,21 +68,30 @@ type Plan struct {
 
 // Submission is the plan for one submission.
 type Submission struct {
-	// App is the app ID, namespace/releaseName. It is empty if the submission names no app.
+	// App is the name of the app, as `namespace/releaseName`. It is empty if the submission does not specify an app.
 	App string `json:"app"`
-	// ConfigMap is the name of the submission's ConfigMap in submission.Namespace.
+	// ConfigMap is the name of the submission's ConfigMap.
+	//
+	// It is in submission.Namespace.
 	ConfigMap string `json:"configMap"`
-	// By is the user that the submission names as its author, or empty.
-	By     string `json:"by,omitempty"`
+	// By is the user that the submission gives as its author.
+	By string `json:"by,omitempty"`
+	// Action says what the command does with the submission. `take` means that the submitted file replaces the file in git. `mark`
+	// means that the command only marks the ConfigMap as done, because the submitted file is already in git or duplicates another
+	// submission.
 	Action Action `json:"action"`
+	// Reason explains the action.
 	Reason string `json:"reason"`
-	// File is the path of the app's custom file.
-	File     string            `json:"file,omitempty"`
+	// File is the path of the app's `values.custom.yaml`.
+	File string `json:"file,omitempty"`
+	// Findings lists the findings about the submission.
 	Findings []finding.Finding `json:"findings"`
-	// Diff leads from the custom file in HEAD ("-") to the submitted text ("+"). It has the changed keys of a submission
-	// that is taken, and the changed lines of a conflict. Possible secrets are masked.
+	// Diff lists the differences between the file in git (`-`) and the submitted file (`+`). It shows the changed keys for the
+	// action `take`, and the changed lines for the action `conflict`.
+	//
+	// Possible secrets are masked.
 	Diff []string `json:"diff,omitempty"`
-	// Marked is true once Plan.Mark has recorded the commit in the ConfigMap.
+	// Marked is true once the command has written the commit's hash to an annotation of the submission's ConfigMap.
 	Marked bool `json:"marked"`
 
 	id     app.ID
@@ -88,10 +103,14 @@ type Submission struct {
 
 // Summary counts the submissions of a plan by action.
 type Summary struct {
-	Take      int `json:"take"`
-	Mark      int `json:"mark"`
+	// Take is the number of submissions whose `action` is `take`.
+	Take int `json:"take"`
+	// Mark is the number of submissions whose `action` is `mark`.
+	Mark int `json:"mark"`
+	// Conflicts is the number of submissions whose `action` is `conflict`.
 	Conflicts int `json:"conflicts"`
-	Refused   int `json:"refused"`
+	// Refused is the number of submissions whose `action` is `refused`.
+	Refused int `json:"refused"`
 }
 
 // Input holds the data and the dependencies of a plan.

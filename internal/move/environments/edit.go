@@ -16,17 +16,25 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Plan holds the file edits of the commands "chart set", "chart sync" and "chart upgrade", and their effects.
+// Plan describes changes to the chart settings of environments, and their effects.
 type Plan struct {
+	// APIVersion is always `kubectl-apl/v1`.
 	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
-	Subject    string `json:"subject"` // the commit subject
-	Edits      []Edit `json:"edits"`
-	// Kept lists the chart overrides that are missing from cicd.yaml but are kept in the tenants repo's request file.
-	Kept     []Edit            `json:"kept,omitempty"`
-	Compared []Compared        `json:"environments,omitempty"`
+	// Kind is always `ChartPlan`.
+	Kind string `json:"kind"`
+	// Subject is the first line of the commit message.
+	Subject string `json:"subject"`
+	// Edits lists the chart settings that change.
+	Edits []Edit `json:"edits"`
+	// Kept lists the chart settings that `chart sync` leaves in place. These settings are in an ApplicationEnvironment file, but not
+	// in the app's `cicd.yaml`.
+	Kept []Edit `json:"kept,omitempty"`
+	// Compared compares each environment before and after an upgrade.
+	Compared []Compared `json:"environments,omitempty"`
+	// Findings lists the problems and notes that the checks have found.
 	Findings []finding.Finding `json:"findings"`
-	Commits  []Commit          `json:"commits,omitempty"`
+	// Commits lists the commits that the command has made.
+	Commits []Commit `json:"commits,omitempty"`
 	// Changes are in the order in which they must be committed and pushed.
 	Changes []Change `json:"-"`
 
@@ -36,12 +44,16 @@ type Plan struct {
 	err   error             // the first edit that could not be made
 }
 
-// Edit is one chart block or value that changes. Before and After have only the fields that differ.
+// Edit is a change to one chart setting.
 type Edit struct {
-	Of     string `json:"of"`
-	File   string `json:"file"`
+	// Of says what the setting belongs to, such as the environment `shop/prod`.
+	Of string `json:"of"`
+	// File is the file that contains the setting.
+	File string `json:"file"`
+	// Before has the old values of the fields that differ.
 	Before string `json:"before"`
-	After  string `json:"after"`
+	// After has the new values of the fields that differ.
+	After string `json:"after"`
 }
 
 // Change holds the content of a file before and after the edits.
@@ -50,10 +62,13 @@ type Change struct {
 	Before, After []byte
 }
 
-// Commit is a commit that was made for a plan.
+// Commit is a commit that the command has made.
 type Commit struct {
-	Repo   string `json:"repo"`
-	ID     string `json:"id"`
+	// Repo is the repository that has the commit.
+	Repo string `json:"repo"`
+	// ID is the hash of the commit.
+	ID string `json:"id"`
+	// Branch is the branch that has the commit.
 	Branch string `json:"branch,omitempty"`
 }
 

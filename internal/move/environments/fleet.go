@@ -38,14 +38,18 @@ func (in Inputs) Empty() bool { return in.Apps+in.Defaults == "" && len(in.Tenan
 
 // Environment is one Helm release of an app.
 type Environment struct {
-	App     string `json:"app"`
-	Name    string `json:"environment"`
-	Tier    string `json:"tier"`
+	// App is the name of the app.
+	App string `json:"app"`
+	// Name is the name of the environment.
+	Name string `json:"environment"`
+	// Tier is `ground` or `flight`.
+	Tier string `json:"tier"`
+	// Cluster is the cluster that the environment runs in.
 	Cluster string `json:"cluster"`
 	Resolved
-	// Pending is a chart that cicd.yaml or the request file asks for, but that identity.yaml does not have yet.
+	// Pending is a chart that `cicd.yaml` or the ApplicationEnvironment file requests, but that `identity.yaml` does not have yet.
 	Pending *Resolved `json:"pending,omitempty"`
-	// Live is the chart of the environment's Application, if a cluster was read.
+	// Live is the chart of the environment's Application, if the command has read a cluster.
 	Live Reference `json:"live,omitempty"`
 
 	declared, request, identity *block // chart blocks of cicd.yaml, the request and identity.yaml; may be nil

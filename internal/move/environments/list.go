@@ -14,15 +14,21 @@ const (
 
 const ruleLeftOver = "environment-left-over"
 
-// List is the result of the "chart list" command.
+// List lists the chart of each environment. A chart is a map with `repoURL`, `targetRevision`, and either `path` or `chart`.
 type List struct {
-	APIVersion   string         `json:"apiVersion"`
-	Kind         string         `json:"kind"`
-	Default      Reference      `json:"default"`
+	// APIVersion is always `kubectl-apl/v1`.
+	APIVersion string `json:"apiVersion"`
+	// Kind is always `ChartList`.
+	Kind string `json:"kind"`
+	// Default is the default chart.
+	Default Reference `json:"default"`
+	// Environments has one entry for each environment.
 	Environments []*Environment `json:"environments"`
-	// Requested are Flight environments that have no identity.yaml in the tenants repo.
-	Requested []*Environment    `json:"requested,omitempty"`
-	Findings  []finding.Finding `json:"findings"`
+	// Requested lists the Flight environments that someone has requested with an ApplicationEnvironment file, but that do not have
+	// an `identity.yaml` yet.
+	Requested []*Environment `json:"requested,omitempty"`
+	// Findings lists the problems and notes that the checks have found.
+	Findings []finding.Finding `json:"findings"`
 }
 
 // List returns all environments or, if pinned is true, only those that override the default chart. live may be nil.

@@ -74,17 +74,22 @@ func (r Reference) over(base Reference) Reference {
 	return out
 }
 
-// Origin is where a field is set.
+// Origin says where a field of a chart is set.
 type Origin struct {
+	// Level is `default`, `app` or `environment`.
 	Level string `json:"level"`
-	File  string `json:"file"`
-	Line  int    `json:"line"`
+	// File is the file that sets the field.
+	File string `json:"file"`
+	// Line is the line that sets the field.
+	Line int `json:"line"`
 }
 
-// Resolved is a whole chart reference, with the origin of each field.
+// Resolved is a chart, and says where each of its fields is set.
 type Resolved struct {
-	Chart Reference         `json:"chart"`
-	From  map[string]Origin `json:"from"`
+	// Chart has the chart's `repoURL`, `targetRevision`, and either `path` or `chart`.
+	Chart Reference `json:"chart"`
+	// From maps each field of `chart` to the location that sets the field.
+	From map[string]Origin `json:"from"`
 }
 
 // Overrides returns the fields that do not come from the default.

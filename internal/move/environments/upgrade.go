@@ -36,13 +36,17 @@ type Upgrade struct {
 
 // Compared describes how an upgrade changes one environment.
 type Compared struct {
-	App         string `json:"app"`
+	// App is the name of the app.
+	App string `json:"app"`
+	// Environment is the name of the environment.
 	Environment string `json:"environment"`
-	// Result is equal, relabelled (only the label helm.sh/chart changes), differs, unproven, or pinned.
-	Result      string             `json:"result"`
+	// Result is `equal`, `relabelled` (only the label `helm.sh/chart` changes), `differs`, `unproven` or `pinned` (not rendered).
+	Result string `json:"result"`
+	// Differences lists the differences in the rendered objects.
 	Differences []proof.Difference `json:"differences,omitempty"`
-	Random      []string           `json:"random,omitempty"`
-	// Objects counts the dry runs. It is nil if the new chart renders the same text, or was not compared.
+	// Random lists the fields that were not compared, because they differ each time the chart is rendered.
+	Random []string `json:"random,omitempty"`
+	// Objects counts the validated objects. It is omitted if the new chart renders the same text, or was not compared.
 	Objects *finding.Objects `json:"objects,omitempty"`
 }
 

@@ -101,44 +101,59 @@ const (
 	Refused Action = "refused"
 )
 
-// Object is the plan's entry for one live object.
+// Object is the plan for one live object.
 type Object struct {
-	// Object is the object's name, as Kind.group/namespace/name.
+	// Object is the object, as `Kind.group/namespace/name`.
 	Object string `json:"object"`
+	// Action is one of `add`, `change`, `unchanged`, `skipped` and `refused`.
 	Action Action `json:"action"`
-	// File is the object's path in the target folder or values repo.
-	File   string `json:"file,omitempty"`
+	// File is the path of the object's file in the target folder or in the values repo.
+	File string `json:"file,omitempty"`
+	// Reason explains the action.
 	Reason string `json:"reason,omitempty"`
-	// Findings are the findings for this object.
+	// Findings lists the findings about the object.
 	Findings []finding.Finding `json:"findings"`
 
 	tree map[string]any // the declared form; nil if not exported
 	body []byte         // the declared form as YAML
 }
 
-// Plan lists the action for each object. It contains no secret values, except publicly known ones (see internal/model/secret).
+// Plan describes what `export` does with each object.
+//
+// It contains no secret values, except publicly known ones (see internal/model/secret).
 type Plan struct {
+	// APIVersion is always `kubectl-apl/v1`.
 	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
-	// Objects are in the order of Kinds, then by namespace and name. Those outside Argo CD's namespace come last.
+	// Kind is always `ExportPlan`.
+	Kind string `json:"kind"`
+	// Objects has one entry for each object, sorted by kind, namespace and name. The objects outside Argo CD's namespace come last.
+	//
+	// The kinds are in the order of Kinds.
 	Objects []*Object `json:"objects"`
 	// NotServed lists the selected kinds that the cluster does not serve.
 	NotServed []string `json:"notServed,omitempty"`
-	// Findings holds the findings that do not belong to an entry of Objects.
+	// Findings lists the findings that do not belong to an entry of `objects`.
 	Findings []finding.Finding `json:"findings"`
-	Summary  Summary           `json:"summary"`
-	// Commit is the hash of the resulting commit, if one was made.
+	// Summary counts the objects by their action.
+	Summary Summary `json:"summary"`
+	// Commit is the hash of the new commit, if the command made one.
 	Commit string `json:"commit,omitempty"`
 }
 
 // Summary counts the objects by action.
 type Summary struct {
-	Exported  int `json:"exported"` // counts Written, Add, Change and Unchanged
-	Add       int `json:"add"`
-	Change    int `json:"change"`
+	// Exported is the number of objects that were neither skipped nor rejected.
+	Exported int `json:"exported"`
+	// Add is the number of objects whose `action` is `add`.
+	Add int `json:"add"`
+	// Change is the number of objects whose `action` is `change`.
+	Change int `json:"change"`
+	// Unchanged is the number of objects whose `action` is `unchanged`.
 	Unchanged int `json:"unchanged"`
-	Skipped   int `json:"skipped"`
-	Refused   int `json:"refused"`
+	// Skipped is the number of objects whose `action` is `skipped`.
+	Skipped int `json:"skipped"`
+	// Refused is the number of objects whose `action` is `refused`.
+	Refused int `json:"refused"`
 }
 
 // Refused reports whether any object was refused. The other objects are still exported.

@@ -83,26 +83,37 @@ const (
 	Refused Action = "refused"
 )
 
-// Plan describes the change to one field of one object.
+// Plan describes the patch that puts one part of the platform under the control of git. The patch changes one field of one
+// object. For an app, it removes the old `spec.source` from the Application.
 type Plan struct {
+	// APIVersion is always `kubectl-apl/v1`.
 	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
-	Component  string `json:"component"`
-	Object     Object `json:"object"`
-	// Field is the path of the field, such as spec.source.
-	Field  string `json:"field"`
+	// Kind is always `HandoffPlan`.
+	Kind string `json:"kind"`
+	// Component is the part of the platform that is handed off, such as an app.
+	Component string `json:"component"`
+	// Object identifies the object to patch.
+	Object Object `json:"object"`
+	// Field is the path of the field to change, such as `spec.source`.
+	Field string `json:"field"`
+	// Action says what the command does with the object.
 	Action Action `json:"action"`
+	// Reason explains the action.
 	Reason string `json:"reason"`
-	// Patch is the JSON patch to apply. It contains no user values.
+	// Patch is the JSON patch that changes the field.
+	//
+	// It contains no user values.
 	Patch []cluster.Operation `json:"patch"`
-	// Inverse undoes Patch.
+	// Inverse says how to revert the patch.
 	Inverse Inverse `json:"inverse"`
 	// Managers lists the field managers that currently own the field.
 	Managers []preflight.Writer `json:"managers"`
-	Findings []finding.Finding  `json:"findings"`
-	// Written is true once the field has been changed. DryRun is "client" or "server" for a dry run, and empty otherwise.
-	Written bool           `json:"written"`
-	DryRun  cluster.DryRun `json:"dryRun,omitempty"`
+	// Findings lists the problems and notes that the checks have found.
+	Findings []finding.Finding `json:"findings"`
+	// Written is true if the command has patched the object.
+	Written bool `json:"written"`
+	// DryRun is present after a dry run. It is one of `client` and `server`.
+	DryRun cluster.DryRun `json:"dryRun,omitempty"`
 
 	in      Cluster
 	options Options
@@ -112,21 +123,26 @@ type Plan struct {
 
 // Object identifies the object to patch.
 type Object struct {
-	Kind      string `json:"kind"`
+	// Kind is the kind of the object.
+	Kind string `json:"kind"`
+	// Namespace is the namespace of the object.
 	Namespace string `json:"namespace"`
-	Name      string `json:"name"`
+	// Name is the name of the object.
+	Name string `json:"name"`
 
 	apiVersion, resource string
 }
 
 // Inverse describes the patch that restores the old value.
 type Inverse struct {
-	// Command is a kubectl command that applies the patch. If the patch contains secrets or is too long to paste, Command
-	// is empty until the caller saves the patch to a file and calls Plan.Kept.
+	// Command is a kubectl command that applies the inverse patch. If the patch contains secrets or is too long to paste, the
+	// command is present only after the patch was saved to a file.
+	//
+	// The caller saves the patch, and calls Plan.Kept.
 	Command finding.Advice `json:"command,omitempty"`
-	// File is the location of the patch file, as passed to Plan.Kept.
+	// File is the path of the file to which the inverse patch was saved.
 	File string `json:"file,omitempty"`
-	// Secret is true if the old value contains secrets.
+	// Secret is true if the field's old value contains secrets.
 	Secret bool `json:"secret"`
 
 	patch []byte

@@ -108,19 +108,24 @@ const (
 	Refused Action = "refused"
 )
 
-// Plan describes the handover of each selected Application. It contains no data of any object.
+// Plan describes the handover of the `<app>-artifacts` Applications. In a handover, Argo CD starts to sync an Application's
+// objects from files in git, and the old Application is deleted.
+//
+// It contains no data of any object.
 type Plan struct {
+	// APIVersion is always `kubectl-apl/v1`.
 	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
-	// Tracking is Argo CD's resource tracking method. It is zero if there is nothing to hand over.
+	// Kind is always `HandoverPlan`.
+	Kind string `json:"kind"`
+	// Tracking says how Argo CD tracks resources. It is omitted if there is nothing to hand over.
 	Tracking argocd.Tracking `json:"tracking,omitzero"`
-	// Apps is sorted by app ID.
+	// Apps has one entry for each `<app>-artifacts` Application, sorted by app.
 	Apps []App `json:"apps"`
-	// Findings apply to the whole plan. An error among them blocks it.
+	// Findings lists the findings about the whole plan. An error blocks the plan.
 	Findings []finding.Finding `json:"findings"`
-	// Next lists the remaining steps for the user.
+	// Next lists the steps that are left for you to do.
 	Next []finding.Advice `json:"next"`
-	// DryRun is "client" or "server" after a dry run, and empty otherwise.
+	// DryRun is present after a dry run. It is one of `client` and `server`.
 	DryRun cluster.DryRun `json:"dryRun,omitempty"`
 
 	in      Input
@@ -131,14 +136,19 @@ type Plan struct {
 
 // App is the plan for one Application.
 type App struct {
-	App         string `json:"app"`
+	// App is the name of the app, as `namespace/releaseName`.
+	App string `json:"app"`
+	// Application is the name of the app's Argo CD Application.
 	Application string `json:"application"`
-	Action      Action `json:"action"`
-	Reason      string `json:"reason"`
+	// Action says what the command does with the Application.
+	Action Action `json:"action"`
+	// Reason explains the action.
+	Reason string `json:"reason"`
 	// Objects lists the Application's objects, sorted by namespace, kind and name.
 	Objects []Object `json:"objects"`
 	// Steps lists the pending steps and the steps that this run completed.
-	Steps    []Step            `json:"steps"`
+	Steps []Step `json:"steps"`
+	// Findings lists the findings about the app.
 	Findings []finding.Finding `json:"findings"`
 
 	id      app.ID
@@ -167,19 +177,28 @@ const (
 	Gone State = "gone"
 )
 
-// Object is an object of an -artifacts Application.
+// Object is an object of an `<app>-artifacts` Application.
 type Object struct {
-	Group     string `json:"group,omitempty"`
-	Kind      string `json:"kind"`
+	// Group is the API group of the object. It is omitted for the core group.
+	Group string `json:"group,omitempty"`
+	// Kind is the kind of the object.
+	Kind string `json:"kind"`
+	// Namespace is the namespace of the object, if it has one.
 	Namespace string `json:"namespace,omitempty"`
-	Name      string `json:"name"`
-	State     State  `json:"state"`
-	// Owner is the Application that tracks the object now, and Adopter is the one that should. Either may be empty.
-	Owner   string `json:"owner,omitempty"`
+	// Name is the name of the object.
+	Name string `json:"name"`
+	// State is the progress of the object's handover. `adopted` means that the object has a file in git, and is tracked by the
+	// Application that syncs the file. `waiting` means that the object has a file, but is not yet tracked by that Application.
+	// `kept` means that the object has no file, and stays in the cluster when the old Application is deleted. `other` means that the
+	// object has no file, and is tracked by another Application. `gone` means that the object does not exist in the cluster.
+	State State `json:"state"`
+	// Owner is the Application that currently tracks the object.
+	Owner string `json:"owner,omitempty"`
+	// Adopter is the Application that should track the object after the handover.
 	Adopter string `json:"adopter,omitempty"`
 	// File is the path of the object's manifest in the values repo.
 	File string `json:"file,omitempty"`
-	// Why explains why the object is not adopted.
+	// Why explains the state `waiting`, `kept` or `other`.
 	Why string `json:"why,omitempty"`
 
 	ref    argocd.ObjectRef
@@ -197,9 +216,11 @@ func (o Object) String() string {
 
 // Step is one step of an Application's handover.
 type Step struct {
+	// Name identifies the step.
 	Name StepName `json:"name"`
-	Text string   `json:"text"`
-	// Done is true if this run completed the step, or if the step passed a server-side dry run.
+	// Text describes the step.
+	Text string `json:"text"`
+	// Done is true if this run has completed the step, or if the step has passed a server-side dry run.
 	Done bool `json:"done"`
 }
 

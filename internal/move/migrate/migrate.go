@@ -37,42 +37,49 @@ const (
 	Blocked Action = "blocked"
 )
 
-// Plan describes what happens to every Application of the input, and why. Its exported fields contain no secrets.
+// Plan describes what `migrate` does with each Application, and why.
+//
+// Its exported fields contain no secrets.
 type Plan struct {
+	// APIVersion is always `kubectl-apl/v1`.
 	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
+	// Kind is always `MigratePlan`.
+	Kind string `json:"kind"`
 	// Helm is the version of the Helm library that parsed, merged and compared the values.
 	Helm string `json:"helm"`
-	// ManagedFrom is the source of the releases and managed values: "spec.source" or "helmfile".
+	// ManagedFrom says where the command got the platform's Helm releases and their managed values. It is `spec.source` if the
+	// command read them from the Applications, or `helmfile` if helmfile computed them.
 	ManagedFrom string `json:"managedFrom"`
-	// Proof summarises the checks that the migration changes no app.
+	// Proof summarizes the verification, which compares each app before and after the move to git.
 	Proof ProofInfo `json:"proof"`
-	// ValuesRepo is the repo that migrated Applications refer to as $values.
+	// ValuesRepo is the repository that the migrated Applications refer to as `$values`.
 	ValuesRepo ValuesRepo `json:"valuesRepo"`
-	// RootApp is the app-of-apps that will sync the Application files.
+	// RootApp is the app of apps that syncs the Application files.
 	RootApp RootApp `json:"rootApp"`
-	// Apps is sorted by namespace, release name and Application name.
-	Apps    []App   `json:"apps"`
+	// Apps has one entry for each Application, sorted by namespace, release name and Application name.
+	Apps []App `json:"apps"`
+	// Summary has the totals of the plan.
 	Summary Summary `json:"summary"`
 	// Parts holds the plans for artifacts and settings, which go into the same commit as the apps (--all).
 	Parts
-	// GitOps lists the Applications that sync the changed folders. It is set only with Input.Parts.
+	// GitOps lists the Applications that sync the changed folders. It is present only with `--all`.
+	//
+	// That is, with Input.Parts.
 	GitOps []GitOpsApp `json:"gitops,omitempty"`
-	// Preflight holds the findings of the preflight checks, most severe first. An error blocks the whole plan.
+	// Preflight lists the findings of the preflight checks of the cluster, most severe first. An error blocks the whole plan.
 	Preflight []finding.Finding `json:"preflight"`
-	// Findings holds the other findings that belong to no entry of Apps.
+	// Findings lists the other findings that do not belong to an entry of `apps`.
 	Findings []finding.Finding `json:"findings"`
-	// Commit is the hash of the new commit. It is empty after a dry run, with --no-commit, or without changes.
+	// Commit is the hash of the new commit. It is omitted after a dry run, with `--no-commit`, and if nothing has changed.
 	Commit string `json:"commit,omitempty"`
-	// Git lists why the commit needs the git binary: hooks, signing, filters, or a repository format that only git reads.
-	// It is empty if the binary is not needed.
+	// Git lists the reasons why the plugin has to run the `git` program to commit, such as git hooks, commit signing or filters.
 	Git []string `json:"git,omitempty"`
-	// Pushed describes the push. It is nil without --push.
+	// Pushed describes the push. It is present only with `--push`.
 	Pushed *Pushed `json:"pushed,omitempty"`
 
-	// Back lists the steps that undo the migration. It is empty if no app is migrated.
+	// Back lists the steps that roll back the move to git. It is empty if no app is moved.
 	Back []finding.Advice `json:"back"`
-	// Backup is the path of the backup of the live Applications. It is empty if no backup was written.
+	// Backup is the path of the file to which the command has backed up the live Applications.
 	Backup string `json:"backup,omitempty"`
 
 	keepGoing bool
@@ -85,18 +92,23 @@ func (p *Plan) Held() bool { return p.Refused() || p.Blocked() && !p.keepGoing }
 // Blocked reports whether an app is blocked, or one of the plans in Parts is refused.
 func (p *Plan) Blocked() bool { return p.Summary.Blocked > 0 || p.PartRefused() }
 
-// ValuesRepo is the git repo that Argo CD reads value files from.
+// ValuesRepo is the git repository from which Argo CD reads the values files.
 type ValuesRepo struct {
-	URL      string `json:"url"`
+	// URL is the URL of the repository.
+	URL string `json:"url"`
+	// Revision is the git revision that the Applications track.
 	Revision string `json:"revision"`
-	// Source is the origin of URL and Revision: flags, Applications, or env/settings/otomi.yaml.
+	// Source says whether the URL and the revision came from flags, from the Applications or from `env/settings/otomi.yaml`.
 	Source string `json:"source"`
 }
 
 // RootApp is the Application that syncs the folder of Application files.
 type RootApp struct {
+	// Name is the name of the root app.
 	Name string `json:"name"`
-	// Live is true if the root app is in Input.Applications.
+	// Live is true if the root app exists in the cluster.
+	//
+	// That is, in Input.Applications.
 	Live bool `json:"live"`
 	// Note explains what happens after the commit is pushed.
 	Note string `json:"note"`
@@ -104,23 +116,25 @@ type RootApp struct {
 
 // App is the plan for one Application.
 type App struct {
-	// App is the app ID, namespace/releaseName. It is empty if the Application has none.
+	// App is the name of the app, as `namespace/releaseName`. It is omitted if the Application does not deploy a Helm release.
 	App string `json:"app,omitempty"`
-	// Application is the name of the Argo CD Application.
+	// Application is the name of the app's Argo CD Application.
 	Application string `json:"application"`
-	Action      Action `json:"action"`
-	Reason      string `json:"reason"`
-	// Custom lists the leaf paths in values.custom.yaml.
+	// Action says what the command does with the Application.
+	Action Action `json:"action"`
+	// Reason explains the action.
+	Reason string `json:"reason"`
+	// Custom lists the keys that the app's `values.custom.yaml` sets.
 	Custom []string `json:"custom"`
 	// Overrides holds the values of the paths in Custom. It is set only with Options.ListOverrides.
 	Overrides []Override `json:"-"`
-	// Introduced lists the keys that are in the managed values but not in the live values.
+	// Introduced lists the keys that the move to git would add to the app's values.
 	Introduced []Introduced `json:"introduced"`
-	// Findings holds the app's findings. An error blocks the app.
+	// Findings lists the findings about the app. An error blocks the app's move to git.
 	Findings []finding.Finding `json:"findings"`
-	// Files lists the app's files in the repo, changed or not. It is empty for skipped apps.
+	// Files lists the app's files in the repository, including unchanged files. It is empty for a skipped app.
 	Files []File `json:"files"`
-	// Proof is the result of verifying that the app does not change. It is nil if there is nothing to compare.
+	// Proof is the result of comparing the app before and after the move to git. It is omitted if there is nothing to compare.
 	Proof *Proof `json:"proof,omitempty"`
 
 	id           app.ID
@@ -151,19 +165,25 @@ const (
 	Inexpressible Effect = "inexpressible"
 )
 
-// Introduced is a leaf key that is in the managed values but not in the live values.
+// Introduced is a key that the move to git would add to an app's values. For example, the platform computes `replicas: 2`, but
+// the app in the cluster does not set `replicas`.
 type Introduced struct {
+	// Path is the key of the value.
 	Path string `json:"path"`
-	// Value is the managed value as JSON, or "***" for a secret.
-	Value  string `json:"value"`
+	// Value is the platform's value as JSON text, or `***` for a secret.
+	Value string `json:"value"`
+	// Effect says how `migrate` handles the key. `blocks` means that the app is not moved. `accepted` means that you allowed the new
+	// key with `--accept-introduced`. `pinned` means that you passed `--exact`, so the app keeps the chart's default, with an
+	// override if necessary. `inexpressible` means that you passed `--exact`, but no override can cancel the key, usually because
+	// the chart has no default for it.
 	Effect Effect `json:"effect"`
 }
 
 // File is a file of an app.
 type File struct {
-	// Path is relative to the root of the values repo.
+	// Path is the path of the file, relative to the root of the values repo.
 	Path string `json:"path"`
-	// Change is create, update or same.
+	// Change says what the plan does to the file.
 	Change FileChange `json:"change"`
 }
 
@@ -177,18 +197,23 @@ const (
 	Same   FileChange = "same"
 )
 
-// Summary holds the totals of a plan.
+// Summary has the totals of a plan.
 type Summary struct {
-	// Applications counts all Applications. Releases counts only those that are chart releases of the platform.
+	// Applications is the number of all Applications.
 	Applications int `json:"applications"`
-	Releases     int `json:"releases"`
-	Migrate      int `json:"migrate"`
-	Unchanged    int `json:"unchanged"`
-	Skipped      int `json:"skipped"`
-	Blocked      int `json:"blocked"`
-	// WithCustom counts the apps that have custom values, among those counted by Migrate and Unchanged.
+	// Releases is the number of Applications that are Helm releases of the platform.
+	Releases int `json:"releases"`
+	// Migrate is the number of apps whose `action` is `migrate`.
+	Migrate int `json:"migrate"`
+	// Unchanged is the number of apps whose `action` is `unchanged`.
+	Unchanged int `json:"unchanged"`
+	// Skipped is the number of apps whose `action` is `skipped`.
+	Skipped int `json:"skipped"`
+	// Blocked is the number of apps whose `action` is `blocked`.
+	Blocked int `json:"blocked"`
+	// WithCustom is the number of migrated and unchanged apps that have overrides.
 	WithCustom int `json:"withCustom"`
-	// Files counts the files to write.
+	// Files is the number of files to write.
 	Files int `json:"files"`
 }
 

@@ -18,17 +18,21 @@ import (
 // Parts holds the other plans that go into the same commit as the apps. A part is nil if it was not requested or has no
 // content.
 type Parts struct {
-	// Artifacts is the plan for the objects of -artifacts releases.
+	// Artifacts is the plan for the objects of the `<app>-artifacts` releases. It is present only with `--all`.
 	Artifacts *publish.Plan `json:"artifacts,omitempty"`
-	// Settings is the plan for env/settings/apps.yaml.
+	// Settings is the plan for `env/settings/apps.yaml`. It is present only with `--all`.
 	Settings *settings.Plan `json:"settings,omitempty"`
 }
 
 // GitOpsApp is an Application that syncs a folder that the commit changes.
 type GitOpsApp struct {
-	Name   string `json:"name"`
+	// Name is the name of the Application.
+	Name string `json:"name"`
+	// Folder is the folder that the Application syncs.
 	Folder string `json:"folder"`
-	// Live is true if the Application is in Input.Applications.
+	// Live is true if the Application exists in the cluster.
+	//
+	// That is, in Input.Applications.
 	Live bool `json:"live"`
 }
 

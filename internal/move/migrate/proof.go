@@ -42,19 +42,21 @@ const (
 	Unproven Result = "unproven"
 )
 
-// Proof is the result of comparing an app before and after the migration.
+// Proof is the result of comparing an app before and after the move to git.
 type Proof struct {
+	// Result is the outcome of the comparison.
 	Result Result `json:"result"`
+	// Reason explains the result.
 	Reason string `json:"reason"`
-	// Objects counts the objects rendered from the live values, and is 0 if nothing was rendered. Hooks counts those that
-	// Argo CD applies as hooks.
+	// Objects is the number of objects that the app renders with its live values. It is omitted if nothing was rendered.
 	Objects int `json:"objects,omitempty"`
-	Hooks   int `json:"hooks,omitempty"`
-	// Differences lists where the rendered objects or the values differ.
+	// Hooks is the number of rendered objects that Argo CD applies as hooks.
+	Hooks int `json:"hooks,omitempty"`
+	// Differences lists the differences in the app's values or rendered objects.
 	Differences []ProofDifference `json:"differences,omitempty"`
-	// Random lists the fields that differ between two renderings of the same values. They are not compared.
+	// Random lists the fields that were not compared, because they differ each time the chart is rendered.
 	Random []string `json:"random,omitempty"`
-	// Left describes anything else that was left out of the comparison.
+	// Left describes what else was not compared, such as the number of `helm test` hooks.
 	Left string `json:"left,omitempty"`
 
 	breaking  []string          // CRD changes that break existing objects
@@ -62,40 +64,51 @@ type Proof struct {
 	unchecked []finding.Finding // warnings about schemas that could not be applied
 }
 
-// ProofDifference is one difference that a proof found.
+// ProofDifference is one difference between an app before and after the move to git.
 type ProofDifference struct {
-	// Object names the object, and Source its template. Both are empty if values were compared.
+	// Object is the object that differs. It is omitted if values were compared.
 	Object string `json:"object,omitempty"`
+	// Source is the template that renders the object. It is omitted if values were compared.
 	Source string `json:"source,omitempty"`
+	// Change is `added`, `removed` or `changed`.
 	Change string `json:"change"`
-	Path   string `json:"path,omitempty"`
-	// Before and After are shortened JSON. A possible secret is shown as "***", and an absent value as "".
+	// Path is the path of the field, or the key of the value.
+	Path string `json:"path,omitempty"`
+	// Before is the old value as shortened JSON text, or `***` for a possible secret. It is omitted for an added value.
 	Before string `json:"before,omitempty"`
-	After  string `json:"after,omitempty"`
+	// After is the new value as shortened JSON text, or `***` for a possible secret. It is omitted for a removed value.
+	After string `json:"after,omitempty"`
 }
 
 // Capabilities describes the Kubernetes cluster that charts are rendered for.
 type Capabilities struct {
+	// KubeVersion is the version of Kubernetes.
 	KubeVersion string `json:"kubeVersion"`
-	// APIVersions are added to Helm's built-in API versions.
+	// APIVersions lists the API versions that were added to Helm's built-in API versions.
 	APIVersions []string `json:"apiVersions,omitempty"`
-	// Source is the origin of these values: flags, or the cluster.
+	// Source says whether these settings came from flags, from the cluster or from a recording.
 	Source string `json:"source"`
 }
 
-// ProofInfo holds the settings and the totals of all proofs in a plan.
+// ProofInfo has the settings and the totals of the verification, which compares each app before and after the move to git.
 type ProofInfo struct {
+	// Mode says what was compared. `values` compares the values that the chart's templates receive, `manifests` compares the
+	// rendered objects, and `none` skips the verification.
 	Mode Verify `json:"mode"`
-	// Helm is the Helm version that the proofs used. ArgoCD is the cluster's Argo CD version, and ArgoCDHelm is the
-	// version of its bundled Helm. ArgoCD and ArgoCDHelm are empty if unknown.
-	Helm       string `json:"helm"`
-	ArgoCD     string `json:"argoCD,omitempty"`
+	// Helm is the version of Helm that the verification used.
+	Helm string `json:"helm"`
+	// ArgoCD is the version of Argo CD in the cluster, if it is known.
+	ArgoCD string `json:"argoCD,omitempty"`
+	// ArgoCDHelm is the version of Helm that the cluster's Argo CD includes, if it is known.
 	ArgoCDHelm string `json:"argoCDHelm,omitempty"`
-	// Kubernetes is set for VerifyManifests.
+	// Kubernetes describes the cluster that the charts were rendered for. It is present if `mode` is `manifests`.
 	Kubernetes *Capabilities `json:"kubernetes,omitempty"`
-	Equal      int           `json:"equal"`
-	Differs    int           `json:"differs"`
-	Unproven   int           `json:"unproven"`
+	// Equal is the number of apps whose `proof.result` is `equal`.
+	Equal int `json:"equal"`
+	// Differs is the number of apps whose `proof.result` is `differs`.
+	Differs int `json:"differs"`
+	// Unproven is the number of apps whose `proof.result` is `unproven`.
+	Unproven int `json:"unproven"`
 }
 
 const (

@@ -4,13 +4,15 @@ import "github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 
 // Pushed describes a completed push.
 type Pushed struct {
-	// Remote and Branch name the upstream. URL contains no credentials.
+	// Remote is the name of the git remote.
 	Remote string `json:"remote"`
+	// Branch is the name of the remote branch.
 	Branch string `json:"branch"`
-	URL    string `json:"url"`
+	// URL is the URL of the remote, without credentials.
+	URL string `json:"url"`
 	// Commit is the tip of the remote branch after the push.
 	Commit string `json:"commit"`
-	// Onto is the remote commit onto which the commit was rebased. It is empty if no rebase was needed.
+	// Onto is the remote commit onto which the command rebased its own commit. It is omitted if no rebase was needed.
 	Onto string `json:"onto,omitempty"`
 	// Already is true if the remote already had the commit.
 	Already bool `json:"already,omitempty"`

@@ -32,20 +32,28 @@ const (
 	Refused Action = "refused"
 )
 
-// Plan lists the action for every object of the releases. Its exported fields contain no secret values.
+// Plan describes the manifest files that are written for the objects of the `<app>-artifacts` releases.
+//
+// Its exported fields contain no secret values.
 type Plan struct {
+	// APIVersion is always `kubectl-apl/v1`.
 	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
-	// Protect is the setting that selected the protected objects.
+	// Kind is always `ArtifactsPlan`.
+	Kind string `json:"kind"`
+	// Protect is the value of `--protect`. The flag selects the objects that stay in the cluster when their files are removed from
+	// git.
 	Protect artifact.Protection `json:"protect"`
-	// Releases are in input order, followed by the skipped releases, which have no objects.
+	// Releases has one entry for each release. The skipped releases come last, and have no objects.
+	//
+	// The others are in input order.
 	Releases []Release `json:"releases"`
-	Summary  Summary   `json:"summary"`
-	// Findings holds the findings that do not belong to a single release.
+	// Summary counts the releases and their objects.
+	Summary Summary `json:"summary"`
+	// Findings lists the findings that do not belong to a single release.
 	Findings []finding.Finding `json:"findings"`
-	// Commit is the hash of the new commit. It is empty for a dry run, with --no-commit, or if nothing changed.
+	// Commit is the hash of the new commit. It is omitted after a dry run, with `--no-commit`, and if nothing has changed.
 	Commit string `json:"commit,omitempty"`
-	// Git lists the reasons why the commit needs the git binary, if there are any.
+	// Git lists the reasons why the plugin has to run the `git` program to commit, such as git hooks, commit signing or filters.
 	Git []string `json:"git,omitempty"`
 
 	changes []gitrepo.Change
@@ -53,45 +61,55 @@ type Plan struct {
 
 // Release is the plan for one release.
 type Release struct {
-	// App is namespace/releaseName, or only the namespace for objects without a release.
+	// App is the name of the release, as `namespace/releaseName`. For objects without a release, it is only the namespace.
 	App string `json:"app"`
-	// Source names the stream that the objects were read from.
+	// Source says where the command read the objects from.
 	Source string `json:"source,omitempty"`
-	// Reason explains why there are no objects, for example because the release is skipped. Otherwise it is empty.
-	Reason  string   `json:"reason,omitempty"`
+	// Reason says why the release has no objects, for example because it was skipped.
+	Reason string `json:"reason,omitempty"`
+	// Objects lists the objects of the release.
 	Objects []Object `json:"objects"`
-	// Findings are sorted by position.
+	// Findings lists the findings about the release, sorted by position.
 	Findings []finding.Finding `json:"findings"`
 }
 
 // Object is the plan for one object of a release.
 type Object struct {
-	// Object is Kind/namespace/name, or Kind/name for a cluster-scoped object.
+	// Object is the object, as `Kind/namespace/name`. A cluster-scoped object has the form `Kind/name`.
 	Object string `json:"object"`
+	// Action says what the command does with the object.
 	Action Action `json:"action"`
-	// File is the object's path in the values repo, or "" if it has no file.
-	File   string `json:"file,omitempty"`
+	// File is the path of the object's file in the values repo, if the object has a file.
+	File string `json:"file,omitempty"`
+	// Reason explains the action.
 	Reason string `json:"reason,omitempty"`
-	// Protected reports whether the object stays in the cluster when its file is removed.
+	// Protected is true if the object stays in the cluster when its file is removed from git.
 	Protected bool `json:"protected,omitempty"`
-	// Line is the object's line in the release's source, or 0 for a removed object.
+	// Line is the line of the object in the release's `source`. It is omitted for a removed object.
 	Line int `json:"line,omitempty"`
 }
 
 // Summary counts the releases and objects of a plan.
 type Summary struct {
-	// Releases counts the processed releases, and Empty counts those that render nothing.
+	// Releases is the number of releases that were processed.
 	Releases int `json:"releases"`
-	Empty    int `json:"empty"`
-	// Objects counts the rendered objects. It is the sum of Add, Change, Unchanged, Left and Refused.
-	Objects   int `json:"objects"`
-	Add       int `json:"add"`
-	Change    int `json:"change"`
+	// Empty is the number of releases that render no objects.
+	Empty int `json:"empty"`
+	// Objects is the number of rendered objects. It is the sum of `add`, `change`, `unchanged`, `left` and `refused`.
+	Objects int `json:"objects"`
+	// Add is the number of objects whose `action` is `add`.
+	Add int `json:"add"`
+	// Change is the number of objects whose `action` is `change`.
+	Change int `json:"change"`
+	// Unchanged is the number of objects whose `action` is `unchanged`.
 	Unchanged int `json:"unchanged"`
-	Left      int `json:"left"`
-	Refused   int `json:"refused"`
-	Remove    int `json:"remove"`
-	// Protected counts the protected objects that have a file.
+	// Left is the number of objects whose `action` is `left out`.
+	Left int `json:"left"`
+	// Refused is the number of objects whose `action` is `refused`.
+	Refused int `json:"refused"`
+	// Remove is the number of objects whose `action` is `remove`.
+	Remove int `json:"remove"`
+	// Protected is the number of objects that would stay in the cluster if their files were removed from git.
 	Protected int `json:"protected"`
 }
 

@@ -50,30 +50,38 @@ const (
 	DeleteFile Change = "delete"
 )
 
-// Plan describes which files change, and why. Its exported fields contain no secrets.
+// Plan describes which files `reconcile` changes, and why.
+//
+// Its exported fields contain no secrets.
 type Plan struct {
+	// APIVersion is always `kubectl-apl/v1`.
 	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
-	// Version is the platform version, which is also the charts' revision. If it is empty, no chart is updated.
+	// Kind is always `ReconcilePlan`.
+	Kind string `json:"kind"`
+	// Version is the version of the platform, which is also the revision of its charts. If it is empty, no chart is updated.
 	Version string `json:"version"`
-	// ManagedFrom is the source of the releases and managed values: "spec.source" or "helmfile".
+	// ManagedFrom says where the command got the platform's Helm releases and their managed values. It is `spec.source` if the
+	// command read them from the Applications, or `helmfile` if helmfile computed them.
 	ManagedFrom string `json:"managedFrom"`
-	// Inputs describes the inputs that changed since the outdated files were written.
+	// Inputs lists the reasons why the apps' files in git are outdated, such as a new platform version or changed settings in
+	// `env/`.
 	Inputs []string `json:"inputs"`
-	// Apps is sorted by namespace and release name.
+	// Apps has one entry for each app, sorted by namespace and release name.
 	Apps []App `json:"apps"`
-	// Artifacts is the plan for the objects of -artifacts releases. It is nil if they were not checked.
+	// Artifacts is the plan for the objects of the `<app>-artifacts` releases. It is omitted if the command did not check these
+	// objects.
 	Artifacts *publish.Plan `json:"artifacts,omitempty"`
-	// Guard is the change of the file that ties the values to one cluster. It is nil if that file stays as it is.
+	// Guard is present if the plan creates, updates or deletes the guard file, which ties the values repo to one cluster.
 	Guard *File `json:"guard,omitempty"`
-	// Findings holds the findings that belong to no entry of Apps.
+	// Findings lists the findings that do not belong to an entry of `apps`.
 	Findings []finding.Finding `json:"findings"`
-	Summary  Summary           `json:"summary"`
-	// Commit is the hash of the new commit, or empty if none was made.
+	// Summary counts the apps by their action.
+	Summary Summary `json:"summary"`
+	// Commit is the hash of the new commit, if the command made one.
 	Commit string `json:"commit,omitempty"`
-	// Git lists why the commit needs the git binary. It is empty if the binary is not needed.
+	// Git lists the reasons why the plugin has to run the `git` program to commit, such as git hooks, commit signing or filters.
 	Git []string `json:"git,omitempty"`
-	// Pushed is the remote branch that the commit was pushed to. It is empty without --push.
+	// Pushed is the name of the remote branch that the commit was pushed to, with `--push`.
 	Pushed string `json:"pushed,omitempty"`
 
 	keepGoing bool
@@ -83,11 +91,15 @@ type Plan struct {
 
 // App is the plan for one app.
 type App struct {
-	// App is the app ID, namespace/releaseName.
-	App      string            `json:"app"`
-	Action   Action            `json:"action"`
-	Reason   string            `json:"reason"`
-	Files    []File            `json:"files"`
+	// App is the name of the app, as `namespace/releaseName`.
+	App string `json:"app"`
+	// Action says what the command does with the app.
+	Action Action `json:"action"`
+	// Reason explains the action.
+	Reason string `json:"reason"`
+	// Files lists the app's files that change.
+	Files []File `json:"files"`
+	// Findings lists the findings about the app.
 	Findings []finding.Finding `json:"findings"`
 
 	changes []gitrepo.Change
@@ -105,19 +117,27 @@ func (a App) MayNeedPause() bool {
 
 // File is a file that changes.
 type File struct {
-	Path   string `json:"path"`
+	// Path is the path of the file, relative to the root of the values repo.
+	Path string `json:"path"`
+	// Change says what the plan does to the file.
 	Change Change `json:"change"`
 }
 
 // Summary counts the apps of a plan by action.
 type Summary struct {
-	Same    int `json:"same"`
-	Update  int `json:"update"`
-	Add     int `json:"add"`
-	Remove  int `json:"remove"`
+	// Same is the number of apps whose `action` is `same`.
+	Same int `json:"same"`
+	// Update is the number of apps whose `action` is `update`.
+	Update int `json:"update"`
+	// Add is the number of apps whose `action` is `add`.
+	Add int `json:"add"`
+	// Remove is the number of apps whose `action` is `remove`.
+	Remove int `json:"remove"`
+	// Blocked is the number of apps whose `action` is `blocked`.
 	Blocked int `json:"blocked"`
+	// Skipped is the number of apps whose `action` is `skipped`.
 	Skipped int `json:"skipped"`
-	// Files counts the files that change.
+	// Files is the number of files that change.
 	Files int `json:"files"`
 }
 

@@ -99,24 +99,34 @@ const (
 	Refused Action = "refused"
 )
 
-// Plan describes the removal of one Application. Plan.Carry performs the removal, and records the outcome here.
+// Plan describes the removal of one Application.
+//
+// Plan.Carry performs the removal, and records the outcome here.
 type Plan struct {
-	APIVersion  string `json:"apiVersion"`
-	Kind        string `json:"kind"`
-	App         string `json:"app"`
+	// APIVersion is always `kubectl-apl/v1`.
+	APIVersion string `json:"apiVersion"`
+	// Kind is always `RemovePlan`.
+	Kind string `json:"kind"`
+	// App is the name of the app, as `namespace/releaseName`.
+	App string `json:"app"`
+	// Application is the name of the app's Argo CD Application.
 	Application string `json:"application"`
-	Action      Action `json:"action"`
-	Reason      string `json:"reason"`
+	// Action says what the command does with the Application. `orphan` deletes the Application and keeps its resources. `going`
+	// means that the Application is already being deleted, and `gone` means that it does not exist.
+	Action Action `json:"action"`
+	// Reason explains the action.
+	Reason string `json:"reason"`
 	// Resources counts the Application's resources by kind, as of Argo CD's last comparison with git.
 	Resources []Count `json:"resources"`
 	// Data lists the resources whose deletion loses data or deletes other objects.
 	Data []Resource `json:"data"`
 	// Steps lists the pending steps and the steps that this run completed.
-	Steps    []Step            `json:"steps"`
+	Steps []Step `json:"steps"`
+	// Findings lists the problems and notes that the checks have found.
 	Findings []finding.Finding `json:"findings"`
-	// Left lists the resources that still existed after the deletion or the timeout.
+	// Left lists the resources that still exist after the Application was deleted, or after the command timed out.
 	Left []Resource `json:"left"`
-	// DryRun is "client" or "server" after a dry run, and empty otherwise.
+	// DryRun is present after a dry run. It is one of `client` and `server`.
 	DryRun cluster.DryRun `json:"dryRun,omitempty"`
 
 	in      Input
@@ -132,24 +142,32 @@ type Plan struct {
 
 // Count is the number of resources of one kind.
 type Count struct {
-	Kind  string `json:"kind"`
-	Count int    `json:"count"`
+	// Kind is the kind of the resources.
+	Kind string `json:"kind"`
+	// Count is the number of resources.
+	Count int `json:"count"`
 }
 
 // Resource is an object that the Application deploys.
 type Resource struct {
-	Kind      string `json:"kind"`
+	// Kind is the kind of the object.
+	Kind string `json:"kind"`
+	// Namespace is the namespace of the object, if it has one.
 	Namespace string `json:"namespace,omitempty"`
-	Name      string `json:"name"`
-	// Note explains why the object still exists. It is set only in Plan.Left.
+	// Name is the name of the object.
+	Name string `json:"name"`
+	// Note says why the object still exists. It is present only in the list `left`.
 	Note string `json:"note,omitempty"`
 }
 
 // Step is one step of a removal.
 type Step struct {
+	// Name identifies the step.
 	Name StepName `json:"name"`
-	Text string   `json:"text"`
-	Done bool     `json:"done"`
+	// Text describes the step.
+	Text string `json:"text"`
+	// Done is true if this run has completed the step, or if the step has passed a server-side dry run.
+	Done bool `json:"done"`
 }
 
 // StepName identifies a step of a removal.

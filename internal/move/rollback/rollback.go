@@ -112,19 +112,21 @@ const (
 
 // Plan describes the rollback of each selected Application. Its exported fields contain no Helm values.
 type Plan struct {
+	// APIVersion is always `kubectl-apl/v1`.
 	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
+	// Kind is always `RollbackPlan`.
+	Kind string `json:"kind"`
 	// RootApp is the Application that syncs the Application files.
 	RootApp string `json:"rootApp"`
-	// Apps is sorted by app ID.
+	// Apps has one entry for each Application, sorted by app.
 	Apps []App `json:"apps"`
-	// Files lists the paths to remove from the values repo.
+	// Files lists the files that the rollback removes from the values repo.
 	Files []string `json:"files"`
-	// Commit is the hash of the last commit that Carry made, or empty.
+	// Commit is the hash of the last commit that the rollback has made.
 	Commit string `json:"commit,omitempty"`
-	// Next lists the remaining steps for the user.
+	// Next lists the steps that are left for you to do.
 	Next []finding.Advice `json:"next"`
-	// DryRun is "client" or "server" after a dry run, and empty otherwise.
+	// DryRun is present after a dry run. It is one of `client` and `server`.
 	DryRun cluster.DryRun `json:"dryRun,omitempty"`
 
 	in      Input
@@ -137,14 +139,22 @@ type Plan struct {
 
 // App is the plan for one Application.
 type App struct {
-	App         string `json:"app"`
+	// App is the name of the app, as `namespace/releaseName`.
+	App string `json:"app"`
+	// Application is the name of the app's Argo CD Application.
 	Application string `json:"application"`
-	Action      Action `json:"action"`
-	Reason      string `json:"reason"`
-	// Manager is the field manager that restores spec.source.
+	// Action says what the command does with the Application. `restore` means that steps are pending. `restored` means that the
+	// values are back in the Application, although the app's files may still be in git. `refused` means that a precondition failed,
+	// and `findings` gives the reason. `abandoned` is for an app that apl-operator no longer writes, so only its Application file is
+	// removed. `disabled` is for a disabled app, which has only its values files left.
+	Action Action `json:"action"`
+	// Reason explains the action.
+	Reason string `json:"reason"`
+	// Manager is the field manager name under which the command restores the Application's `spec.source`.
 	Manager string `json:"manager,omitempty"`
 	// Steps lists the pending steps and the steps that this run completed.
-	Steps    []Step            `json:"steps"`
+	Steps []Step `json:"steps"`
+	// Findings lists the findings about the app.
 	Findings []finding.Finding `json:"findings"`
 
 	id     app.ID
@@ -155,9 +165,11 @@ type App struct {
 
 // Step is one write to an Application.
 type Step struct {
+	// Name identifies the step.
 	Name StepName `json:"name"`
-	Text string   `json:"text"`
-	// Done is true if this run completed the step, or if the step passed a server-side dry run.
+	// Text describes the step.
+	Text string `json:"text"`
+	// Done is true if this run has completed the step, or if the step has passed a server-side dry run.
 	Done bool `json:"done"`
 }
 

@@ -45,43 +45,59 @@ const (
 	Kind       = "StatusReport"
 )
 
-// Report is the status of a platform's apps.
+// Report is the status of a platform's apps. With `--watch`, each report after the first contains only the apps that have
+// changed.
 type Report struct {
+	// APIVersion is always `kubectl-apl/v1`.
 	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
-	// Apps are sorted by app ID.
+	// Kind is always `StatusReport`.
+	Kind string `json:"kind"`
+	// Apps has one entry for each app, sorted by name.
 	Apps []App `json:"apps"`
-	// Findings are about the platform as a whole, and about stale overrides.
+	// Findings lists the findings about the platform as a whole, and about stale overrides.
 	Findings []finding.Finding `json:"findings"`
-	// Waiting counts the apps and findings that need manual action.
+	// Waiting is the number of apps and findings that need action from you.
 	Waiting int `json:"waiting"`
-	// Controller is the state of apl-controller, or nil if no cluster was read.
+	// Controller is the state of apl-controller. It is omitted if you read the Applications from files with `-f`.
 	Controller *controllerstatus.Summary `json:"controller,omitempty"`
 }
 
 // App is the status of one app.
 type App struct {
-	App         string `json:"app"`
+	// App is the name of the app, as `namespace/releaseName`.
+	App string `json:"app"`
+	// Application is the name of the app's Argo CD Application.
 	Application string `json:"application"`
-	Stage       Stage  `json:"stage"`
-	// RevertedBy is the field manager that restored spec.source, or "" if it is unknown.
+	// Stage says how far the app's move to git has progressed.
+	Stage Stage `json:"stage"`
+	// RevertedBy is the field manager that reverted the app's move to git by restoring the Application's old `spec.source`. It is
+	// omitted if the field manager is unknown.
 	RevertedBy string `json:"revertedBy,omitempty"`
-	// Managed and Custom count the leaf values in the two value files. Each is nil if its file or the repo is missing.
+	// Managed is the number of values in the app's `values.managed.yaml`. It is null if the file or the repository is missing.
 	Managed *int `json:"managedKeys"`
-	Custom  *int `json:"customKeys"`
-	// Drift is the number of paths at which the repo's values differ from the live values, or nil if it is unknown.
+	// Custom is the number of values in the app's `values.custom.yaml`. It is null if the file or the repository is missing.
+	Custom *int `json:"customKeys"`
+	// Drift is the number of values that differ between your clone and the cluster. It is null if the number is unknown.
 	Drift *int `json:"drift"`
-	// Sync and Health are the states that Argo CD reports, or "" if it has reported none.
-	Sync   string `json:"sync"`
+	// Sync is the sync status that Argo CD reports. It is empty if Argo CD has not reported one.
+	Sync string `json:"sync"`
+	// Health is the health status that Argo CD reports. It is empty if Argo CD has not reported one.
 	Health string `json:"health"`
-	// Reason is a code for Why, such as SyncFailing. It is empty if Why is.
+	// Reason is a code for the explanation in `why`, for use in scripts. If Argo CD has not synced apl-operator's latest update of
+	// the app, the code can be one from `controller.behind[].reason`, such as `Held`. The other codes are `NotMoved`, `Excluded`,
+	// `Disabled`, `Abandoned`, `OtherCluster`, `ServesValuesRepo`, `LeftoverSource`, `Reverted`, `NoApplication`, `FilesUnreadable`,
+	// `OverrideConflict`, `GitBehind`, `ChartRepoDiffers`, `CloneBehind`, `NotCommitted`, `Drifted`, `DriftUnknown`, `EditsHidden`,
+	// `FieldsKept`, `NoRootApp`, `RootAppFailing`, `AutoSyncOff`, `PauseOverdue`, `Suspended`, `SuspensionOverdue`,
+	// `CompareFailing`, `Unhealthy` and `Deleting`.
 	Reason string `json:"reason,omitempty"`
-	// Why explains the app's state, and Next is the command to run. Both are empty if nothing is left to do.
-	Why  string         `json:"why"`
+	// Why explains the app's state. It is empty if nothing is left to do.
+	Why string `json:"why"`
+	// Next is the command to run. It is empty if nothing is left to do.
 	Next finding.Advice `json:"next"`
-	// Waits reports whether the app needs manual action, because its migration has stalled or it is not running properly.
+	// Waits is true if the app needs action from you, because its move to git has stalled or it is not running properly.
 	Waits bool `json:"waits"`
-	// NeedsPull is true if the app waits only because the clone is behind its remote. The app itself may be fine.
+	// NeedsPull is true if the only action that the app needs is a `git pull`, because your clone is behind its remote. In that
+	// case, `waits` is also true, although the app itself can be healthy.
 	NeedsPull bool `json:"needsPull,omitempty"`
 }
 

@@ -11,22 +11,32 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// ImageList has the form of a Kubernetes list, so that kubectl's printers take it.
+// ImageList lists the container images of the selected apps.
+//
+// It has the form of a Kubernetes list, so that kubectl's printers take it.
 type ImageList struct {
-	APIVersion string  `json:"apiVersion"`
-	Kind       string  `json:"kind"`
-	Items      []Image `json:"items"`
+	// APIVersion is always `kubectl-apl/v1`.
+	APIVersion string `json:"apiVersion"`
+	// Kind is always `ImageList`.
+	Kind string `json:"kind"`
+	// Items has one entry for each image of each app.
+	Items []Image `json:"items"`
 }
 
 // Image is an image of one app.
 type Image struct {
+	// APIVersion is always `kubectl-apl/v1`.
 	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
-	App        string `json:"app"`
-	Image      string `json:"image"`
-	// Objects holds the objects that name the image, each as "Kind name".
+	// Kind is always `Image`.
+	Kind string `json:"kind"`
+	// App is the name of the app.
+	App string `json:"app"`
+	// Image is the image reference.
+	Image string `json:"image"`
+	// Objects lists the objects that refer to the image, each as `Kind name`.
 	Objects []string `json:"objects"`
-	// PassedOn is true if the app has the image only in an argument, a variable or a ConfigMap.
+	// PassedOn is true if the image appears only in an argument, an environment variable or a ConfigMap, and not in an `image`
+	// field.
 	PassedOn bool `json:"passedOn,omitempty"`
 }
 

@@ -15,7 +15,9 @@ import (
 
 // Acceptance is a rule whose warnings a change accepts for one app.
 type Acceptance struct {
-	Rule   string `json:"rule"`
+	// Rule is the id of the rule.
+	Rule string `json:"rule"`
+	// Reason is the reason that `.apl.yaml` gives for accepting the warnings.
 	Reason string `json:"reason"`
 }
 

@@ -6,12 +6,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 )
 
-// Assumption is something that git does not show, and that was taken for granted to compare an app.
+// Assumption is something that the plugin had to assume to compare an app, because the information is not in git.
 type Assumption struct {
+	// Kind says which information is missing.
 	Kind AssumptionKind `json:"kind"`
-	// Detail is a clause that says what was assumed. It leaves out the app's name, so that reports can group it.
+	// Detail says what the plugin assumed.
+	//
+	// It is a clause without the app's name, so that reports can group it.
 	Detail string `json:"detail"`
-	// Flag is the flag that replaces the assumption, with its argument. It is empty if there is none.
+	// Flag is the flag, with its argument, that supplies the missing information. It is omitted if there is no such flag.
 	Flag string `json:"flag,omitempty"`
 }
 

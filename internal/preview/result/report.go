@@ -15,24 +15,34 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// Report describes what merging the work tree would change. Its texts contain no secrets.
+// Report describes what would change in the cluster if you merged the working tree. It compares the working tree with a git
+// revision, called the base.
+//
+// Its texts contain no secrets.
 type Report struct {
+	// APIVersion is always `kubectl-apl/v1`.
 	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
-	Base       string `json:"base"` // the commit
-	// Behind is set if the base has commits that the work tree lacks.
+	// Kind is always `ChangeReport`.
+	Kind string `json:"kind"`
+	// Base is the commit that the working tree was compared with. By default, this is the common ancestor of the working tree and
+	// the revision in `--base`. With `--merge-base=false`, it is the revision in `--base`.
+	Base string `json:"base"`
+	// Behind is present if the base has commits that the working tree does not have.
 	Behind *source.Behind `json:"behind,omitempty"`
-	// Helm and KubeVersion are the versions that charts were rendered with and for.
-	Helm        string `json:"helm"`
+	// Helm is the version of Helm that the charts were rendered with.
+	Helm string `json:"helm"`
+	// KubeVersion is the version of Kubernetes that the charts were rendered for.
 	KubeVersion string `json:"kubeVersion"`
-	// ArgoCD is the version of Argo CD that the report holds for.
+	// ArgoCD is the version of Argo CD for which the results are valid.
 	ArgoCD string `json:"argoCD,omitempty"`
-	// Recorded is the time of the recording that has given facts about the cluster.
+	// Recorded is the time at which `kubectl apl record` recorded the cluster. It is present only if the comparison used a
+	// recording.
 	Recorded time.Time `json:"recorded,omitzero"`
-	Apps     []App     `json:"apps"`
-	// Unchanged counts the apps that were not rendered, because Argo CD gets the same input on both sides.
+	// Apps lists the apps that the change can affect.
+	Apps []App `json:"apps"`
+	// Unchanged is the number of apps that were not rendered, because their input is the same in the base and in the working tree.
 	Unchanged int `json:"unchanged"`
-	// Notes holds what a reader must know to judge the report, and what belongs to no single app.
+	// Notes lists the remarks that do not belong to a single app.
 	Notes []string `json:"notes,omitempty"`
 
 	// lowered holds the severities below error that .apl.yaml gives some rules.
@@ -144,56 +154,75 @@ const (
 	CauseOther       Cause = "other"
 )
 
-// App is one Application. It can also be an ApplicationSet, or a file whose effect is unknown. An Application that is
-// deleted and created again has two entries.
+// App describes the effect of a change on one Application or ApplicationSet. An Application that is deleted and created again
+// has two entries. If the plugin cannot tell what a changed file affects, the file has an entry of its own.
 type App struct {
-	// Name is the name of the Application or, for an app of the platform, namespace/release.
+	// Name is the name of the Application. For an app of the platform, it is `namespace/releaseName`.
 	Name string `json:"name"`
-	// LongName is set if other apps have the same Name. It adds what tells them apart, as in shop@prod.
-	LongName    string `json:"longName,omitempty"`
+	// LongName is a unique name for the app, such as `shop@prod`. It is present if several apps have the same `name`, or if an
+	// assumed app renders the Application.
+	LongName string `json:"longName,omitempty"`
+	// Application is the name of the app's Argo CD Application.
 	Application string `json:"application,omitempty"`
-	Set         string `json:"set,omitempty"` // the ApplicationSet that generates it
-	File        string `json:"file"`
-	Line        int    `json:"line,omitempty"`
-	Result      Result `json:"result"`
-	// Reason explains why objects were not compared.
+	// Set is the name of the ApplicationSet that generates the Application.
+	Set string `json:"set,omitempty"`
+	// File is the file that defines the Application. For a platform app that is not yet moved to git, it is `env`, the folder from
+	// which apl-operator computes the app's values.
+	File string `json:"file"`
+	// Line is the line in `file` at which the Application is defined.
+	Line int `json:"line,omitempty"`
+	// Result is the outcome of the comparison.
+	Result Result `json:"result"`
+	// Reason says why the app's objects were not compared.
 	Reason string `json:"reason,omitempty"`
-	Cause  Cause  `json:"cause,omitempty"`
-	Reach  Reach  `json:"untouched,omitzero"`
+	// Cause is a code that says why the app's objects were not compared. `unavailable` means that the app needs `--fetch` or
+	// `--repo-map`. `operator` marks a file that apl-operator reads, and `unowned` marks a file that no known app reads.
+	Cause Cause `json:"cause,omitempty"`
+	// Reach is true if the change cannot affect the app's objects. It is present only if the plugin could not compare the objects,
+	// or had to make an assumption to compare them.
+	Reach Reach `json:"untouched,omitzero"`
 	// Next is the end of Reason that says what to do, or "".
 	Next finding.Advice `json:"-"`
 	// SharedReason stands for Reason in a list of apps that all lack a download, or is "".
 	SharedReason string `json:"-"`
-	// Assumptions holds what the result rests on, although git does not show it.
+	// Assumptions lists what the plugin had to assume because the information is not in git.
 	Assumptions []Assumption `json:"assumptions,omitempty"`
-	// Kept explains why a removed Application stays in the cluster.
+	// Kept says why the Application stays in the cluster, although the change removes it from git.
 	Kept string `json:"kept,omitempty"`
-	// Risks holds the risks for objects that are unknown, and the refusal of the Application or set itself. Those of a
-	// known object are in Objects.
+	// Risks lists the risks that do not belong to an entry of `objects`, such as a rejection of the Application itself.
 	Risks []syncrisk.Risk `json:"risks,omitempty"`
-	// AcceptedLoss is the reason with which the change accepts that the app loses data, in .apl.yaml. AcceptedObjects holds
-	// the objects that it names there.
-	AcceptedLoss    string   `json:"acceptedLoss,omitempty"`
+	// AcceptedLoss is the reason that `.apl.yaml` gives for accepting a loss of data in the app.
+	AcceptedLoss string `json:"acceptedLoss,omitempty"`
+	// AcceptedObjects lists the objects for which `.apl.yaml` accepts a loss of data.
 	AcceptedObjects []string `json:"acceptedObjects,omitempty"`
-	// Accepted holds the other rules that the change accepts there.
+	// Accepted lists the other rules whose warnings `.apl.yaml` accepts for the app.
 	Accepted []Acceptance `json:"accepted,omitempty"`
-	// Stops holds the rules of the app's findings among Report.Stopping. Only Report.Accept sets it.
+	// Stops lists the rules that make the app fail `--fail-on harm`.
+	//
+	// These are the rules of the app's findings among Report.Stopping. Only Report.Accept sets it.
 	Stops []string `json:"stops,omitempty"`
-	// Settings lists the changed fields of the Application itself, apart from its values.
-	Settings []Field  `json:"settings,omitempty"`
-	Values   []Field  `json:"values,omitempty"`
-	Objects  []Object `json:"objects,omitempty"`
-	// RetryStep is the command that makes Argo CD sync again, if an object stays missing after its steps.
+	// Settings lists the changed fields of the Application itself, except for its Helm values.
+	Settings []Field `json:"settings,omitempty"`
+	// Values lists the changed Helm values.
+	Values []Field `json:"values,omitempty"`
+	// Objects lists the objects that change.
+	Objects []Object `json:"objects,omitempty"`
+	// RetryStep is the command that makes Argo CD sync the app again. Run it if an object is still missing after you have run the
+	// commands in `objects[].steps`.
 	RetryStep finding.Advice `json:"retryStep,omitempty"`
-	// Files lists the changed files that an added, removed or changed app reads.
+	// Files lists the changed files that the app reads. It is present if `result` is `added`, `removed` or `changed`.
 	Files []ChangedFile `json:"files,omitempty"`
-	// Hooks lists the unchanged hooks that run again, because other changes start a sync.
-	Hooks    []manifest.ID     `json:"hooks,omitempty"`
-	Random   int               `json:"random,omitempty"` // fields that differ in each render, and were left out
+	// Hooks lists the unchanged hooks that run again because the change starts a sync.
+	Hooks []manifest.ID `json:"hooks,omitempty"`
+	// Random is the number of fields that were not compared, because they differ each time the chart is rendered.
+	Random int `json:"random,omitempty"`
+	// Findings lists the findings about the app.
 	Findings []finding.Finding `json:"findings,omitempty"`
-	// Unchecked counts the added and changed objects of which it is unknown whether the API server takes them.
+	// Unchecked is the number of added and changed objects that the plugin could not fully validate. The API server might reject
+	// these objects.
 	Unchecked int `json:"unchecked,omitempty"`
-	// Overrides is set for a moved app that has overrides, and gets another version of its chart.
+	// Overrides is present if the change gives a platform app another chart version, and the app's `values.custom.yaml` has
+	// overrides.
 	Overrides *Overrides `json:"overrides,omitempty"`
 
 	// Judged counts the added and changed objects by the reason why they were not checked.
@@ -236,12 +265,13 @@ func (a App) Why() string { return strings.TrimSuffix(a.Reason, "; "+a.Next.Stri
 // UniqueName returns the name that tells the app apart from the others of its report.
 func (a App) UniqueName() string { return cmp.Or(a.LongName, a.Name) }
 
-// Overrides counts the values of a custom file by what an upgrade does to them.
+// Overrides counts an app's overrides by how a chart upgrade affects them.
 type Overrides struct {
+	// Total is the number of overrides.
 	Total int `json:"total"`
-	// Affected counts those with an error or a warning.
+	// Affected is the number of overrides that have an error or a warning.
 	Affected int `json:"affected"`
-	// Unchecked counts the others, if the new chart could not be tried with them.
+	// Unchecked is the number of other overrides that the plugin could not test with the new chart.
 	Unchecked int `json:"unchecked"`
 }
 
@@ -261,22 +291,28 @@ func (a App) Steps() (commands []finding.Advice) {
 // Object is a rendered object that is added, removed or changed.
 type Object struct {
 	manifest.ID
+	// Change is one of `added`, `removed` and `changed`.
 	Change manifest.Change `json:"change"`
-	Hook   bool            `json:"hook,omitempty"`
-	// RunsOnDeletion is true for a hook that the deletion of its Application runs. Its change is "added".
+	// Hook is true if the object is a hook.
+	Hook bool `json:"hook,omitempty"`
+	// RunsOnDeletion is true if the object is a hook that runs because the change deletes the Application. The `change` of this hook
+	// is `added`.
 	RunsOnDeletion bool `json:"runsOnDeletion,omitempty"`
-	// Recreated is true if the sync deletes a changed object, and creates it again.
+	// Recreated is true if the sync deletes the object and creates it again.
 	Recreated bool `json:"recreated,omitempty"`
-	// Kept explains why a removed object stays in the cluster.
+	// Kept says why the object stays in the cluster, although the change removes it from the app's manifests.
 	Kept string `json:"kept,omitempty"`
-	// Fields omits the labels that hold the chart's version. It is empty if only those changed.
-	Fields []Field         `json:"fields,omitempty"`
-	Risks  []syncrisk.Risk `json:"risks,omitempty"`
-	// Steps holds the commands that get a change of an immutable field into the cluster, once git has it. Those of an
-	// app's objects are one sequence. Without steps, Cost says what replacing the object costs.
+	// Fields lists the changed fields, except for the labels that contain the chart's version.
+	Fields []Field `json:"fields,omitempty"`
+	// Risks lists the risks of the change to this object.
+	Risks []syncrisk.Risk `json:"risks,omitempty"`
+	// Steps lists the commands that replace the object if the change modifies an immutable field. Run the commands after the change
+	// is in git. If several objects of an app have steps, run them in the order of `objects`.
 	Steps []finding.Advice `json:"steps,omitempty"`
-	Cost  string           `json:"cost,omitempty"`
-	// Hidden is true if preview.hide has the object.
+	// Cost says what you lose by deleting the object and creating it again, such as uptime or data. It is present if the object must
+	// be replaced, but has no `steps`.
+	Cost string `json:"cost,omitempty"`
+	// Hidden is true if `preview.hide` in `.apl.yaml` matches the object.
 	Hidden bool `json:"hidden,omitempty"`
 
 	// Manifest holds an added object as lines of YAML, if the request asks for that. It is meant for people only.
@@ -286,44 +322,55 @@ type Object struct {
 	MayRestart bool `json:"-"`
 }
 
-// Field is a changed field of an object, or a changed value.
+// Field is a changed field of an object, or a changed Helm value.
 type Field struct {
+	// Path is the path of the field, or the key of the value.
 	Path string `json:"path"`
-	// NamedPath is Path with the names of list items in place of their indexes, if any has one.
+	// NamedPath is the path with the names of list items in place of their indexes, such as `env[name=LEVEL].value`. It is omitted
+	// if no item has a name.
 	NamedPath string `json:"namedPath,omitempty"`
-	// Object names the object that Path leads into, if the values are those of an -artifacts release.
+	// Object is the object that the value is part of. It is present for an `<app>-artifacts` release, whose values are a list of
+	// objects.
 	Object string `json:"object,omitempty"`
-	// Before and After are JSON, shortened or masked. They are empty where the field is absent.
+	// Before is the old value as JSON text, which can be shortened or masked. It is omitted if the change adds the field.
 	Before string `json:"before,omitempty"`
-	After  string `json:"after,omitempty"`
-	// Lines holds the removed (-) and added (+) lines of a long text, list or map.
+	// After is the new value as JSON text, which can be shortened or masked. It is omitted if the change removes the field.
+	After string `json:"after,omitempty"`
+	// Lines lists the removed (`-`) and added (`+`) lines of a long text, list or map.
 	Lines []string `json:"lines,omitempty"`
 	// Diff holds the same change for people: with unchanged lines around it and their place, or a long line in full.
 	Diff []string `json:"-"`
-	// File and Line are the place of a value: in the work tree or, if it was removed, in the base.
+	// File is the file that sets the value.
 	File string `json:"file,omitempty"`
-	Line int    `json:"line,omitempty"`
-	// Ignored is true if ignoreDifferences covers the field of an object, so that it starts no sync. NotSynced is true if
-	// RespectIgnoreDifferences also keeps a sync from applying it.
-	Ignored   bool `json:"ignored,omitempty"`
+	// Line is the line that sets the value in the working tree. For a removed value, it is the line in the base.
+	Line int `json:"line,omitempty"`
+	// Ignored is true if `ignoreDifferences` covers the field, so that the change does not start a sync.
+	Ignored bool `json:"ignored,omitempty"`
+	// NotSynced is true if a sync does not apply the change, because the field is ignored and the app has
+	// `RespectIgnoreDifferences=true`.
 	NotSynced bool `json:"notSynced,omitempty"`
 	// IsHandedOver is true if the live value is meant to stay, as for the replicas that go to an autoscaler.
 	IsHandedOver bool `json:"-"`
-	// Hidden is true if preview.hide has the field.
+	// Hidden is true if `preview.hide` in `.apl.yaml` matches the field.
 	Hidden bool `json:"hidden,omitempty"`
 }
 
-// ChangedFile is a file that the change adds, removes or edits. Only an edited text file has lines.
+// ChangedFile is a file that the change adds, removes or edits. Only an edited text file has `lines` and `removedLines`.
 type ChangedFile struct {
-	File   string          `json:"file"`
+	// File is the path of the file.
+	File string `json:"file"`
+	// Change is one of `added`, `removed` and `changed`.
 	Change manifest.Change `json:"change"`
-	// Lines holds the new and edited lines of the work tree, and RemovedLines those of the base that nothing replaces.
-	Lines        []LineRange `json:"lines,omitempty"`
+	// Lines lists the new and edited lines, with their numbers in the working tree.
+	Lines []LineRange `json:"lines,omitempty"`
+	// RemovedLines lists the lines that the change deletes without a replacement, with their numbers in the base.
 	RemovedLines []LineRange `json:"removedLines,omitempty"`
 }
 
-// LineRange holds the numbers of a first and a last line, counted from 1.
+// LineRange is a range of lines in a file.
 type LineRange struct {
+	// From is the number of the first line, counted from 1.
 	From int `json:"from"`
-	To   int `json:"to"`
+	// To is the number of the last line.
+	To int `json:"to"`
 }

@@ -8,10 +8,12 @@ import (
 	"strings"
 )
 
-// Behind describes a base that has commits which the work tree lacks. A comparison with it shows their changes undone.
+// Behind describes a base that has commits that the working tree does not have. A comparison with this base shows those commits
+// as reverted.
 type Behind struct {
+	// Revision is the git revision of the base.
 	Revision string `json:"revision"`
-	// Commits is 0 if a shallow clone does not show whether there are any.
+	// Commits is the number of commits that only the base has. It is omitted if the clone is too shallow to count them.
 	Commits int `json:"commits,omitempty"`
 }
 

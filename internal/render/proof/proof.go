@@ -90,14 +90,20 @@ type Result struct {
 	Breaking, Immutable   []string // CRD changes that break stored objects, and changes to immutable fields
 }
 
-// Difference is one place at which objects differ. Before and After are JSON, shortened or masked.
+// Difference is one difference between two sets of rendered objects.
 type Difference struct {
+	// Object is the object that differs.
 	Object string `json:"object,omitempty"`
+	// Source is the template that renders the object.
 	Source string `json:"source,omitempty"`
+	// Change is `added`, `removed` or `changed`.
 	Change string `json:"change"`
-	Path   string `json:"path,omitempty"`
+	// Path is the path of the field.
+	Path string `json:"path,omitempty"`
+	// Before is the old value as JSON text, which can be shortened or masked.
 	Before string `json:"before,omitempty"`
-	After  string `json:"after,omitempty"`
+	// After is the new value as JSON text, which can be shortened or masked.
+	After string `json:"after,omitempty"`
 }
 
 // Run compares the sides. Unless MayBeEmpty is set, a side that renders no object is an error, never "equal".

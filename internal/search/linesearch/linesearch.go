@@ -94,10 +94,12 @@ type Result struct {
 	Sources []Source
 }
 
-// Source is the place that has set a field before an edit, or the manifest that lacks a new field. Its file is "" if that is not known.
+// Source is the location that set a field before an edit. For a new field, it is the manifest that does not have the field.
 type Source struct {
+	// File is the path of the file. It is empty if the file is unknown.
 	File string `json:"file"`
-	Line int    `json:"line,omitempty"`
+	// Line is the line in the file.
+	Line int `json:"line,omitempty"`
 	// IsOverridden is true if the place keeps its value, and the edit has gone to a file above it.
 	IsOverridden bool `json:"-"`
 }

@@ -27,88 +27,110 @@ const (
 
 // Report lists the effective values of an app with their origins. Secrets are masked.
 type Report struct {
+	// APIVersion is always `kubectl-apl/v1`.
 	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
-	App        string `json:"app"`
-	// Chart is the chart's name and version. It is "" if no chart was given; defaults are then missing.
+	// Kind is always `EffectiveValues`.
+	Kind string `json:"kind"`
+	// App is the name of the app.
+	App string `json:"app"`
+	// Chart is the name and version of the app's chart. If the chart is not available, this field and the chart's default values are
+	// omitted.
 	Chart string `json:"chart,omitempty"`
-	// Values are the leaves that templates see, sorted by path.
+	// Values lists the values that the chart's templates receive, sorted by path. After an edit, the list has only the edited keys
+	// with their new values.
 	Values []Leaf `json:"values"`
-	// Removed are the keys that a null has deleted.
+	// Removed lists the keys that Helm removes because they are set to `null`.
 	Removed []Leaf `json:"removed,omitempty"`
-	// Removable are custom keys without effect: removing any one of them, or all, changes no value.
+	// Removable lists the keys in `values.custom.yaml` that have no effect. You can remove any or all of these keys without changing
+	// a value.
 	Removable []Key `json:"removable,omitempty"`
-	// Unknown are custom keys that the chart does not define.
+	// Unknown lists the keys in `values.custom.yaml` that the chart does not define.
 	Unknown []Key `json:"unknown,omitempty"`
-	// Change is the edit of the custom file, or nil. With an edit, Values holds the edited paths and their new values.
+	// Change describes the change to the values file. It is present only after an edit.
 	Change *Change `json:"change,omitempty"`
 
 	reader *reader
 }
 
-// Leaf is a scalar, a list or an empty map, with its origin.
+// Leaf is one Helm value with its origin. The value is a scalar, a list or an empty map.
 type Leaf struct {
 	At values.Path `json:"-"`
 	// Shown is the leaf's path with secret keys masked. It may share memory with the At field. The Path field holds the
 	// masked path as text.
 	Shown values.Path `json:"-"`
-	Path  string      `json:"path"`
-	// Value is the effective value, or nil for a removed key.
-	Value  any    `json:"value"`
+	// Path is the key of the value.
+	Path string `json:"path"`
+	// Value is the effective value. It is null for a removed key.
+	Value any `json:"value"`
+	// Origin says where the value is set.
 	Origin Origin `json:"origin"`
-	// Overrides are the values that this one overrides, highest precedence first.
+	// Overrides lists the other values for the same key that this value overrides, highest precedence first.
 	Overrides []Overridden `json:"overrides,omitempty"`
 
 	entries []chart.Entry // the entries behind Origin and Overrides
 }
 
-// Origin is the layer, file and line that set a value.
+// Origin says where a value is set.
 type Origin struct {
+	// Layer is the type of source that sets the value. `default` is the chart's defaults, `managed` is the platform's values, and
+	// `custom` is your overrides. `helm` is an empty map that Helm creates for a subchart.
 	Layer Layer `json:"layer"`
-	// Chart names the chart or subchart that a default belongs to.
+	// Chart is the chart or subchart that a default value belongs to.
 	Chart string `json:"chart,omitempty"`
-	File  string `json:"file,omitempty"`
-	Line  int    `json:"line,omitempty"`
-	// Path is the value's path within the file. It is set only if it differs from the leaf's path, as for subchart
-	// defaults, globals and imports.
+	// File is the file that sets the value.
+	File string `json:"file,omitempty"`
+	// Line is the line that sets the value.
+	Line int `json:"line,omitempty"`
+	// Path is the value's key in `file`. It is present only if the templates see the value under another key, as with subchart
+	// defaults, globals and imported values.
 	Path string `json:"path,omitempty"`
 }
 
-// Overridden is a value that another one overrides.
+// Overridden is a value that another value overrides.
 type Overridden struct {
 	Origin
+	// Value is the overridden value.
 	Value any `json:"value"`
 }
 
-// Key is a key of the custom file.
+// Key is a key in an app's `values.custom.yaml`.
 type Key struct {
-	At   values.Path `json:"-"`
-	Path string      `json:"path"`
-	File string      `json:"file"`
-	Line int         `json:"line"`
-	// Reason explains why the key is removable, or suggests a correction for an unknown key.
+	At values.Path `json:"-"`
+	// Path is the key.
+	Path string `json:"path"`
+	// File is the file that sets the key.
+	File string `json:"file"`
+	// Line is the line that sets the key.
+	Line int `json:"line"`
+	// Reason explains why the key has no effect, or suggests a correction for an unknown key.
 	Reason string `json:"reason,omitempty"`
 }
 
-// Change describes an edit of the custom file.
+// Change describes an edit of a values file.
 type Change struct {
+	// File is the path of the edited file.
 	File string `json:"file"`
-	// Lines are the added and removed lines.
+	// Lines lists the added and removed lines.
 	Lines []Line `json:"lines"`
-	// Findings are the results of validating the new file. Refused is true if they include an error.
+	// Findings lists the results of validating the edited file.
 	Findings []finding.Finding `json:"findings,omitempty"`
-	Refused  bool              `json:"refused"`
-	// Objects counts the objects that the app renders with the new file. It is nil if the app was not rendered.
+	// Refused is true if the edit is rejected because `findings` contains an error.
+	Refused bool `json:"refused"`
+	// Objects counts the validated objects that the app renders after the edit. It is omitted if the app was not rendered.
 	Objects *finding.Objects `json:"objects,omitempty"`
-	// Written is true if the file was changed. Commit is the commit, if one was made.
-	Written bool   `json:"written"`
-	Commit  string `json:"commit,omitempty"`
+	// Written is true if the command has changed the file.
+	Written bool `json:"written"`
+	// Commit is the hash of the new commit, if the command made one.
+	Commit string `json:"commit,omitempty"`
 }
 
-// Line is an added or removed line of the custom file.
+// Line is a line that an edit adds or removes.
 type Line struct {
-	// Number counts from 1: in the new file, or in the old file if Gone is true.
-	Number int    `json:"line"`
-	Text   string `json:"text"`
-	Gone   bool   `json:"gone,omitempty"`
+	// Number is the line number, counted from 1. An added line has its number in the new file, and a removed line has its number in
+	// the old file.
+	Number int `json:"line"`
+	// Text is the content of the line.
+	Text string `json:"text"`
+	// Gone is true for a removed line.
+	Gone bool `json:"gone,omitempty"`
 }

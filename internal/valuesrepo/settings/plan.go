@@ -70,32 +70,46 @@ const (
 	Refused Effect = "refused"
 )
 
-// FlagValue is the value of a flag. Path is relative to the app.
+// FlagValue is a boolean setting of an app.
 type FlagValue struct {
-	Path  string `json:"path"`
-	Value bool   `json:"value"`
+	// Path is the key of the setting, relative to the app.
+	Path string `json:"path"`
+	// Value is the value of the setting.
+	Value bool `json:"value"`
 }
 
-// App summarizes the migration of one app in env/apps.
+// App describes the settings of one app in `env/apps`.
 type App struct {
-	Name     string      `json:"name"`
-	File     string      `json:"file"`
-	Flags    []FlagValue `json:"flags"`
-	Settings int         `json:"settings"`          // number of values in apps.yaml, including flags
-	Raw      []Raw       `json:"raw,omitempty"`     // _rawValues, which are not migrated
-	Dropped  []Dropped   `json:"dropped,omitempty"` // settings that Options.FlagsOnly omits
-	Releases []string    `json:"releases"`          // releases that read the app's settings
+	// Name is the name of the app in the platform's settings.
+	Name string `json:"name"`
+	// File is the path of the app's file in `env/apps`.
+	File string `json:"file"`
+	// Flags lists the app's boolean settings, such as `enabled`.
+	Flags []FlagValue `json:"flags"`
+	// Settings is the number of the app's values in `env/settings/apps.yaml`, including the boolean settings.
+	Settings int `json:"settings"`
+	// Raw lists the app's `_rawValues`, which are the overrides that were entered in the platform's web console. The command does
+	// not copy them to `env/settings/apps.yaml`.
+	Raw []Raw `json:"raw,omitempty"`
+	// Dropped lists the settings that the command does not copy, because you passed `--flags-only`.
+	Dropped []Dropped `json:"dropped,omitempty"`
+	// Releases lists the Helm releases that use the app's settings.
+	Releases []string `json:"releases"`
 }
 
-// Dropped is a setting that is omitted from apps.yaml.
+// Dropped is a setting that is not copied to `env/settings/apps.yaml`.
 type Dropped struct {
-	Path  string `json:"path"`
+	// Path is the key of the setting.
+	Path string `json:"path"`
+	// Value is the value of the setting, as text.
 	Value string `json:"value"`
 }
 
 // Platform is the platform version recorded in the values repo.
 type Platform struct {
-	Version     string `json:"version,omitempty"`
+	// Version is the version of the platform.
+	Version string `json:"version,omitempty"`
+	// SpecVersion is the version of the format of the platform's settings.
 	SpecVersion string `json:"specVersion,omitempty"`
 }
 
@@ -105,19 +119,30 @@ const (
 	Kind       = "SettingsPlan"
 )
 
-// Plan describes a migration of env/apps to apps.yaml.
+// Plan describes how the apps' settings in `env/apps` are merged into `env/settings/apps.yaml`.
 type Plan struct {
+	// APIVersion is always `kubectl-apl/v1`.
 	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
+	// Kind is always `SettingsPlan`.
+	Kind string `json:"kind"`
 
-	File     string            `json:"file"`
-	Effect   Effect            `json:"effect"`
-	Reason   string            `json:"reason"`
-	Platform Platform          `json:"platform"`
-	Apps     []App             `json:"apps"`
-	Removed  []string          `json:"removed"` // files of env/apps to delete
+	// File is the file into which the command merges the settings.
+	File string `json:"file"`
+	// Effect says what the command does to `env/settings/apps.yaml`.
+	Effect Effect `json:"effect"`
+	// Reason explains the effect.
+	Reason string `json:"reason"`
+	// Platform is the platform version that the values repo records.
+	Platform Platform `json:"platform"`
+	// Apps has one entry for each app in `env/apps`.
+	Apps []App `json:"apps"`
+	// Removed lists the files in `env/apps` that the command deletes.
+	Removed []string `json:"removed"`
+	// Findings lists the problems and notes that the checks have found.
 	Findings []finding.Finding `json:"findings"`
-	// Commit is the ID of the resulting commit. The caller sets it.
+	// Commit is the hash of the new commit, if the command made one.
+	//
+	// The caller sets it.
 	Commit string `json:"commit,omitempty"`
 
 	changes  []Change

@@ -24,16 +24,26 @@ const (
 	RawUnknown  RawState = "unknown"   // the release that gets the value is unknown
 )
 
-// Raw describes one value from _rawValues. Such values belong in a release's custom file, not in apps.yaml.
+// Raw is one value from an app's `_rawValues`. These values belong in the `values.custom.yaml` of a Helm release.
 type Raw struct {
-	Path  string   `json:"path"`  // relative to _rawValues
-	Value string   `json:"value"` // on one line; "***" for a secret
+	// Path is the key of the value, relative to `_rawValues`.
+	Path string `json:"path"`
+	// Value is the value on one line, or `***` for a secret.
+	Value string `json:"value"`
+	// State says whether the release's `values.custom.yaml` has the value. `kept` means that the file has the value, and `differs`
+	// that the value was later changed or removed. `pending` means that the release has no values files yet. `no effect` means that
+	// the platform never passed the value to a release. `unknown` means that the plugin cannot tell which release gets the value.
 	State RawState `json:"state"`
-	App   string   `json:"app,omitempty"`    // the release that gets the value
-	File  string   `json:"file,omitempty"`   // the release's custom file
-	There string   `json:"there,omitempty"`  // the value's path in File
-	Line  int      `json:"line,omitempty"`   // line in the env/apps file
-	Col   int      `json:"column,omitempty"` // column in the env/apps file
+	// App is the Helm release that gets the value.
+	App string `json:"app,omitempty"`
+	// File is the path of the release's `values.custom.yaml`.
+	File string `json:"file,omitempty"`
+	// There is the key of the value in the release's `values.custom.yaml`.
+	There string `json:"there,omitempty"`
+	// Line is the line of the value in the app's file in `env/apps`.
+	Line int `json:"line,omitempty"`
+	// Col is the column of the value in the app's file in `env/apps`.
+	Col int `json:"column,omitempty"`
 }
 
 // rawValues lists an app's _rawValues. It also returns a finding if the release's custom file does not preserve them.

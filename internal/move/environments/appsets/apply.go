@@ -19,8 +19,10 @@ type step = cluster.Step[string]
 
 // Step is one write to the cluster.
 type Step struct {
+	// Text describes the step.
 	Text string `json:"text"`
-	Done bool   `json:"done"`
+	// Done is true if this run has completed the step, or if the step has passed a server-side dry run.
+	Done bool `json:"done"`
 
 	write step
 	proof func(context.Context) (waitingFor finding.Advice, err error)

@@ -20,12 +20,16 @@ const (
 	Unproven    = "unproven"
 )
 
-// Compared describes how the new set changes the objects of one Application.
+// Compared describes how the new ApplicationSet changes the objects of one Application.
 type Compared struct {
-	Application string             `json:"application"`
-	Result      string             `json:"result"`
+	// Application is the name of the Application.
+	Application string `json:"application"`
+	// Result is `same-sources` (not rendered, because Argo CD gets the same input), `equal`, `differs` or `unproven`.
+	Result string `json:"result"`
+	// Differences lists the differences in the rendered objects.
 	Differences []proof.Difference `json:"differences,omitempty"`
-	Random      []string           `json:"random,omitempty"`
+	// Random lists the fields that were not compared, because they differ each time the chart is rendered.
+	Random []string `json:"random,omitempty"`
 }
 
 // compare renders the live Application and the one that the new set generates. The old set is not evaluated: it may use

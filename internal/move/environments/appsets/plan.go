@@ -57,16 +57,24 @@ type Input struct {
 	AcceptUnreadValues bool // only warn about value files that the new set does not read
 }
 
-// Plan is the result of the "chart adopt" command.
+// Plan describes how Applications are transferred from one ApplicationSet to another.
 type Plan struct {
-	APIVersion   string            `json:"apiVersion"`
-	Kind         string            `json:"kind"`
-	Old          string            `json:"old"`
-	New          string            `json:"new"`
-	Applications []string          `json:"applications"` // the Applications that change owner
-	Compared     []Compared        `json:"compared,omitempty"`
-	Steps        []Step            `json:"steps"`
-	Findings     []finding.Finding `json:"findings"`
+	// APIVersion is always `kubectl-apl/v1`.
+	APIVersion string `json:"apiVersion"`
+	// Kind is always `AdoptPlan`.
+	Kind string `json:"kind"`
+	// Old is the name of the old ApplicationSet.
+	Old string `json:"old"`
+	// New is the name of the new ApplicationSet.
+	New string `json:"new"`
+	// Applications lists the Applications that get a new owner.
+	Applications []string `json:"applications"`
+	// Compared compares each Application under the old and the new ApplicationSet.
+	Compared []Compared `json:"compared,omitempty"`
+	// Steps lists the writes to the cluster.
+	Steps []Step `json:"steps"`
+	// Findings lists the problems and notes that the checks have found.
+	Findings []finding.Finding `json:"findings"`
 
 	in       Input
 	old, new object
