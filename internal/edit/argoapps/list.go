@@ -167,6 +167,9 @@ func describePair(p *graph.Pair, name string) Listed {
 	item := Listed{APIVersion: finding.APIVersion, Kind: "Source", App: name, File: n.File, Line: n.Line, pair: p}
 	if p.StandsFor != nil {
 		item.Set = p.StandsFor.Name()
+		if err := p.StandsFor.After.OtherURL(); err != nil { // The generator reads this repo under another URL, as in the clone of a mirror.
+			item.Problem = err.Error()
+		}
 	}
 	if !n.Guessed || p.StandsFor != nil { // Any other destination is made up.
 		item.Cluster = argocd.RedactURL(n.Cluster())

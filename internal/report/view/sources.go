@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/appset"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -111,12 +112,15 @@ func (v View) SourceTable(items []argoapps.Listed) report.Group {
 	}
 	for _, a := range items {
 		source := phrase.Join(" ", a.Tool, cmp.Or(a.Chart, a.Path))
-		if a.RepoURL != "" || v.Wide {
+		if showsRevision := a.RepoURL != "" || v.Wide; showsRevision && source != appset.UnknownValue {
 			source = phrase.Join(" ", source, argocd.ShortRevision(a.Revision))
 		}
 		row := []string{a.App, orDash(source), orDash(phrase.Join(" on ", a.Namespace, a.Cluster)), orDash(v.editPlace(a))}
 		if v.Wide {
 			row = append(row, orDash(a.RepoURL), finding.Finding{File: a.File, Line: a.Line}.Place())
+		}
+		for i, cell := range row {
+			row[i] = strings.ReplaceAll(cell, appset.UnknownValue, "<unknown>") // A generator that could not run has this stand-in.
 		}
 		table.Row(row...)
 	}
