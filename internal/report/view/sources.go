@@ -78,21 +78,22 @@ func sourcesHeading(list *argoapps.List) *report.Report {
 	editable := len(group.Where(list.Items, func(a argoapps.Listed) bool { return View{}.editPlace(a) != "" }))
 	switch {
 	case len(list.Items) == 0 && len(list.Assumed) > 0:
-		return &report.Report{Verdict: finding.Count(len(list.Assumed), "assumed app") + ", and no known one."}
+		return &report.Report{Verdict: finding.Count(len(list.Assumed), "assumed app") + ". No app has a known Application."}
 	case len(list.Items) == 0:
 		return &report.Report{Verdict: apps + "."}
 	case editable == 1 && len(list.Items) == 1:
 		return &report.Report{Verdict: apps + ". You can change it with set or edit."}
 	case editable == len(list.Items):
 		return &report.Report{Verdict: fmt.Sprintf("%s. You can change each %s separately, with set or edit.", apps, noun)}
-	}
-	changeable := finding.Count(editable, noun)
-	if editable == 0 {
-		changeable = "no " + noun
+	case editable == 0:
+		return &report.Report{
+			Verdict: fmt.Sprintf("%s. No %s has a file of its own in this repository.", apps, noun),
+			Summary: "To change a shared file with set or edit, add --file.",
+		}
 	}
 	return &report.Report{
-		Verdict: fmt.Sprintf("%s. You can change %s separately, with set or edit.", apps, changeable),
-		Summary: `"-" means that this repository has no file for that app alone. To change a shared file, add --file.`,
+		Verdict: fmt.Sprintf("%s. You can change %s separately, with set or edit.", apps, finding.Count(editable, noun)),
+		Summary: `"-" means that the app has no file of its own in this repository. To change a shared file, add --file.`,
 	}
 }
 
@@ -101,7 +102,7 @@ func AssumedApps(count int, listedBy string) string {
 	if count == 0 {
 		return ""
 	}
-	return fmt.Sprintf("Git does not show the Applications of %s; %s lists them.", finding.Count(count, "further app"), listedBy)
+	return fmt.Sprintf("Found %s without an Application in git; use %s for a list.", finding.Count(count, "possible app"), listedBy)
 }
 
 // SourceTable returns a row for each app.

@@ -24,3 +24,16 @@ func TestSourcesLeaveColumnsToWideOutput(t *testing.T) {
 		}
 	}
 }
+
+func TestSourcesSayWhatCanBeChanged(t *testing.T) {
+	own, shared := argoapps.Listed{App: "web", EditFile: "web.yaml"}, argoapps.Listed{App: "blog"}
+	for want, list := range map[string]argoapps.List{
+		"1 app. You can change it with set or edit.":              {Items: []argoapps.Listed{own}},
+		"1 app. No app has a file of its own in this repository.": {Items: []argoapps.Listed{shared}},
+		"1 assumed app. No app has a known Application.":          {Assumed: []argoapps.Listed{shared}},
+	} {
+		if got := (View{}).Sources(&list, 0).Verdict; got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
