@@ -7,12 +7,13 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // The errors of the library for which locate looks for a cause.
 var (
-	aboutSyntax     = regexp.MustCompile(`MalformedYAMLError|unable to parse SM or JSON patch|^kustomize build fails(: \S+)?; `)
+	aboutSyntax     = regexp.MustCompile(`MalformedYAMLError|unable to parse SM or JSON patch`)
 	aboutDuplicates = regexp.MustCompile(`already defined|has a duplicate key`)
 	noWorkload      = regexp.MustCompile(`resource with name (\S+) does not match`)
 	noPatchedObject = regexp.MustCompile(`(?:for Id|for patch|merge patch) "?(\w+)\.[^/\s]*/(\S+)\.[^.\s"]+`)
@@ -40,7 +41,8 @@ func (k *kustomizeSource) locate(err error) error {
 
 // firstMistake returns the first syntax error or duplicate key that fits the message of a failed build, or nil.
 func (k *kustomizeSource) firstMistake(message string) *values.Error {
-	mayBeInvalid, mayBeDuplicate := aboutSyntax.MatchString(message), aboutDuplicates.MatchString(message)
+	mayBeInvalid := aboutSyntax.MatchString(message) || kustomize.IsUncommon(message)
+	mayBeDuplicate := aboutDuplicates.MatchString(message)
 	if !mayBeInvalid && !mayBeDuplicate {
 		return nil
 	}

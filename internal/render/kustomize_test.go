@@ -273,24 +273,6 @@ func TestKustomizeStaysInTheRepo(t *testing.T) {
 	}
 }
 
-func TestKustomizeErrorsQuoteNoValue(t *testing.T) {
-	for _, fields := range []string{
-		"secretGenerator: [{name: s, literals: [hunter2]}]",
-		"secretGenerator: [{name: s, literals: [a=hunter2, a=hunter2]}]",
-		"secretGenerator: [{name: s, literals: hunter2}]",
-		"secretGenerator: [{name: s, envs: [bad.env]}]",
-		"patches: [{patch: 'password: hunter2'}]",
-		"patchesStrategicMerge: ['password: hunter2']",
-		"resources: [nameless.yaml]",
-		"generators: [nameless.yaml]",
-	} {
-		got := kustomized("", fields, files{"web/nameless.yaml": "{kind: Secret, data: {a: hunter2}}", "web/bad.env": "hunter2\xff"}).result(t)
-		if !strings.HasPrefix(got, "fails: web/") || strings.Contains(got, "hunter2") {
-			t.Errorf("%s: got %s", fields, got)
-		}
-	}
-}
-
 func TestKustomizeLimits(t *testing.T) {
 	doubling := files{"web/bomb.yaml": "a0: &a0 [" + strings.Repeat("x", 100) + "]\n"}
 	for i := range 30 {

@@ -26,7 +26,7 @@ type Snapshot struct {
 const NameHash = `[245-9bcdfghkmt]{10}`
 
 // ErrCrash means that the library has panicked, or has ended its process.
-var ErrCrash = errors.New("the input crashes Kustomize; " + seeDetails)
+var ErrCrash = errors.New("the input crashes Kustomize; run kustomize build to see where")
 
 // schemaLock is held for reading while the built-in OpenAPI schema is in use, and for writing while another is.
 var schemaLock sync.RWMutex //nolint:gochecknoglobals // The library keeps one schema for the process.

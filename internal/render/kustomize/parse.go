@@ -42,7 +42,7 @@ func explainInvalid(name string, text []byte, cause error) error {
 	if _, err := values.DecodeObject(name, text); err != nil {
 		return err
 	}
-	message := "the kustomization is invalid; " + seeDetails
+	message := "the kustomization is invalid: " + masked(cause, [][]byte{text})
 	if field := unknownField.FindString(cause.Error()); field != "" {
 		message = "the kustomization has the " + field
 	} else if m := wrongType.FindStringSubmatch(cause.Error()); m != nil {
@@ -87,18 +87,18 @@ func Plugins(text []byte) ([]Plugin, error) {
 	}
 	nodes, err := provider.NewDepProvider().GetResourceFactory().RNodesFromBytes(text)
 	if err != nil {
-		return nil, WithoutValues(err)
+		return nil, WithoutValues(err, text)
 	}
 	var plugins []Plugin
 	for _, node := range nodes {
 		p := Plugin{APIVersion: node.GetApiVersion(), Kind: node.GetKind(), Name: node.GetName()}
 		p.YAML, err = node.MarshalJSON()
 		if err != nil {
-			return nil, WithoutValues(err)
+			return nil, WithoutValues(err, text)
 		}
 		p.YAML, err = yaml.JSONToYAML(p.YAML)
 		if err != nil {
-			return nil, WithoutValues(err)
+			return nil, WithoutValues(err, text)
 		}
 		plugins = append(plugins, p)
 	}
@@ -187,7 +187,8 @@ func ChartValues(chart types.HelmChart, file []byte) (text []byte, err error) {
 	}
 	text, err = UseLibrary(false, func() ([]byte, error) { return mergeValues(chart, file) })
 	if err != nil {
-		return nil, errors.New("valuesInline cannot be merged with the value file; " + seeDetails)
+		inline := []byte(fmt.Sprint(chart.ValuesInline))
+		return nil, errors.New("valuesInline cannot be merged with the value file: " + masked(err, [][]byte{file, inline}))
 	}
 	return text, nil
 }

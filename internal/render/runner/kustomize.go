@@ -106,7 +106,7 @@ func (b *build) objects() ([]string, error) {
 	options.LoadRestrictions = types.LoadRestrictionsNone
 	built, err := krusty.MakeKustomizer(options).Run(fileSystem{build: b}, filepath.FromSlash(b.Dir))
 	if err != nil {
-		return nil, kustomize.WithoutValues(err)
+		return nil, b.withoutValues(err)
 	}
 	var objects []string
 	for _, object := range built.Resources() {
@@ -114,7 +114,7 @@ func (b *build) objects() ([]string, error) {
 			labels := object.GetLabels()
 			labels[konfig.ManagedbyLabelKey] = "kustomize-" + b.Version
 			if err := object.SetLabels(labels); err != nil {
-				return nil, kustomize.WithoutValues(err)
+				return nil, b.withoutValues(err)
 			}
 		}
 		text, err := object.AsYAML()
@@ -124,6 +124,10 @@ func (b *build) objects() ([]string, error) {
 		objects = append(objects, string(text))
 	}
 	return objects, nil
+}
+
+func (b *build) withoutValues(err error) error {
+	return kustomize.WithoutValues(err, slices.Collect(maps.Values(b.Files))...)
 }
 
 // fileSystem serves the files of a build to the library.
