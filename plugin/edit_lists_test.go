@@ -175,7 +175,7 @@ func TestEditOfAList(t *testing.T) {
 		"a new item between others, in values":           {listInValues, initContainers, "a b", "a c b", ""},
 		"the items of the template stay out of values":   {listBeforeOwnEnd, arguments, "a b e", "b2 a e", ""},
 		"a template puts a variable where it likes":      {listBeforeOwnEnd, variables, "a b", "a b c", ""},
-		"but not an argument":                            {listBeforeOwnEnd, arguments, "a e", "a e f", "another order in spec.template.spec.containers[name=main].args"},
+		"but not an argument":                            {listBeforeOwnEnd, arguments, "a e", "a e f", "a different order, in spec.template.spec.containers[name=main].args"},
 		"a patch does not move what Kustomize merges":    {listInBase, variables, "a b c", "b a c2", "a patch cannot move"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -254,7 +254,7 @@ func TestEditOfAListInSeveralApps(t *testing.T) {
 			r.write(t, savedFile, initContainers.deployment(t, initContainers.items(strings.Fields(tc.saved))))
 			const command = "edit deployment/web --app shop --app test --no-commit"
 			if tc.want == "" {
-				r.expect(t, command, plugin.ExitFinding, "edit it by itself")
+				r.expect(t, command, plugin.ExitFinding, "edit this object separately")
 				return
 			}
 			r.expect(t, command, plugin.ExitDone, "^OK")

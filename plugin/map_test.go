@@ -59,14 +59,14 @@ func TestSetInAppsThatAreNotKnown(t *testing.T) {
 	}{
 		"known apps come first": {nil, image, 0, "OK: this changes 1 object of test", "test/kustomization.yaml"},
 		"a folder":              {nil, image + " --app prod/", 0, "^Warning: no known Application applies prod.*preview.ignore", "prod/kustomization.yaml"},
-		"a set":                 {nil, image + " --app fleet", 0, "^Warning: this is for all apps of the ApplicationSet fleet", "edge/kustomization.yaml"},
+		"a set":                 {nil, image + " --app fleet", 0, "^Warning: this affects all apps of the ApplicationSet fleet", "edge/kustomization.yaml"},
 		"a file":                {files{"prod/kustomization.yaml": "resources: [../base]\nimages: [{name: shop, newTag: v1}]\n"}, image + " --file prod/kustomization.yaml", 0, "applies prod", "prod/kustomization.yaml"},
 		"its immutable field": {
 			files{"jobs/job.yaml": "{apiVersion: batch/v1, kind: Job, metadata: {name: job}, spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: 'job:v1'}]}}}}"},
 			"set image job/job main=job:v2 --yes", 0, "^Warning: this change may not sync.*if the app is deployed as assumed", "jobs/job.yaml",
 		},
 		"a folder of manifests": {files{"jobs/job.yaml": job}, "set image deployment/job main=job:v2", 0, "applies the folder jobs", "jobs/job.yaml"},
-		"an app of the set":     {nil, image + " --app web-oslo", 2, `git does not show an app "web-oslo", but the ApplicationSet fleet may generate it`, ""},
+		"an app of the set":     {nil, image + " --app web-oslo", 2, `no app "web-oslo", but the ApplicationSet fleet may generate it`, ""},
 		"a shared base":         {nil, memory + " --app test", 0, "^OK: this changes 1 object of test", "test/kustomization.yaml"},
 		"without an overlay":    {files{"apps/test.yaml": ofBase}, memory + " --app test", 1, "also for apps of the ApplicationSet fleet", ""},
 		"with its file":         {nil, memory + " --app test --file base/web.yaml", 0, `3 apps \(fleet, prod, test\)`, "base/web.yaml"},
@@ -89,7 +89,7 @@ func TestSetInAppsThatAreNotKnown(t *testing.T) {
 			"not overridden by edge/.argocd-source-web-oslo.yaml", "edge/kustomization.yaml",
 		},
 
-		"a ConfigMap that an unknown app reads": {withSettings(inheriting), "set env deployment/web MODE=fast --app test", 0, "others read too", "own/web.yaml"},
+		"a ConfigMap that an unknown app reads": {withSettings(inheriting), "set env deployment/web MODE=fast --app test", 0, "other workloads also read", "own/web.yaml"},
 		"unless that has its own":               {withSettings(inheriting + "---\n" + settings), "set env deployment/web MODE=fast --app test", 0, "data.MODE", "own/settings.yaml"},
 
 		"not found: a chart": {files{"apps/db.yaml": teamApplication("db", chart)}, "set replicas statefulset/db 2", 1, "charts are missing for 1 app", ""},
@@ -176,7 +176,7 @@ func TestValidateAndDiffSeeTheSameApps(t *testing.T) {
 			fixture.Check(t, xml.Unmarshal([]byte(out), &junit))
 			var checked []string
 			for _, a := range junit.Apps {
-				if a.Name != "files of no app" {
+				if a.Name != "files outside any app" {
 					checked = append(checked, a.Name)
 				}
 			}

@@ -277,7 +277,7 @@ func (m *model) reconcile() {
 	needsAttention, inConflict := map[string]bool{}, map[string]bool{}
 	for _, o := range list.Items {
 		needsAttention[o.Path] = o.NeedsAttention
-		inConflict[o.Path] = o.State == "conflict" && !strings.Contains(o.Why, "takes back") // After a squash, any item can be in question.
+		inConflict[o.Path] = o.State == "conflict" && !strings.Contains(o.Why, "the override reverts") // After a squash, any item can be in question.
 	}
 	for _, key := range sortedKeys(m.platform) {
 		want, wishes := m.wanted(key)

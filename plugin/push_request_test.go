@@ -33,10 +33,10 @@ func TestRebasedRequestIsEvaluatedAgain(t *testing.T) {
 	for name, test := range map[string]struct{ colleague, command, want string }{
 		"a test that still holds":    {"echo notes >README.md", guardedPatch, ""},
 		"a test that fails":          {scaleChart, guardedPatch, "the command fails"},
-		"a new app with the image":   {addApp, "kubectl apl set image docker.io/library/web=1 --all --push", "something else of deployment/web in app8"},
-		"a new app that is named":    {addApp, "kubectl apl values 'app*' --set replicas=2 --push", "something else of app8"},
+		"a new app with the image":   {addApp, "kubectl apl set image docker.io/library/web=1 --all --push", "a different change to deployment/web in app8"},
+		"a new app that is named":    {addApp, "kubectl apl values 'app*' --set replicas=2 --push", "a different change to app8"},
 		"a new app that is not":      {addApp, "kubectl apl set replicas deployment/web 2 --app app0 --push", ""},
-		"a new app that set matches": {addApp, "kubectl apl set replicas deployment/web 2 --app 'app*' --push", "something else of deployment/web in app8"},
+		"a new app that set matches": {addApp, "kubectl apl set replicas deployment/web 2 --app 'app*' --push", "a different change to deployment/web in app8"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := site.copy(t)
@@ -59,7 +59,7 @@ func TestRebasedRequestOfValuesRepo(t *testing.T) {
 	s.pushAsColleague(`sed 's/shop/blog/' "$INPUTS/live.yaml" >../blog.yaml && echo notes >README.md && ` +
 		"(kubectl apl migrate -f ../blog.yaml --backup none --values-repo-url https://git.example.test/values.git --values-revision main)")
 	const command = "kubectl apl set replicas --all 3 --push"
-	if code, report := s.typeLine(command); code == 0 || !strings.Contains(report, "something else of deployment/web in blog/web") {
+	if code, report := s.typeLine(command); code == 0 || !strings.Contains(report, "a different change to deployment/web in blog/web") {
 		t.Fatalf("exit %d:\n%s", code, report)
 	}
 	s.mustType(command)
@@ -104,7 +104,7 @@ func TestWayBackOverUnpushedOne(t *testing.T) {
 	s.mustType("git tag broken")
 	s.mustType(command + "HEAD~1 --write")
 	for _, rest := range []string{"HEAD~1", "HEAD~1 --push", "main^ --write"} {
-		if code, report := s.typeLine(command + rest); code == 0 || !strings.Contains(report, "has gone back already") {
+		if code, report := s.typeLine(command + rest); code == 0 || !strings.Contains(report, "is an unpushed rollback") {
 			t.Errorf("%s: exit %d:\n%s", rest, code, report)
 		}
 	}

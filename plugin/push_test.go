@@ -160,7 +160,7 @@ func TestRebasedEditIsCheckedAgain(t *testing.T) {
 			gittest.Repo{Dir: s.dir}.Write(t, "other/"+test.file, test.text)
 			s.mustType("cd ../other && git add -A && git commit -qm Other && git push -q")
 			code, report := s.typeLine(pushImage)
-			if code != 2 || !strings.Contains(report, "another effect on "+test.app) || strings.Contains(report, "git push") {
+			if code != 2 || !strings.Contains(report, "a different effect on "+test.app) || strings.Contains(report, "git push") {
 				t.Fatalf("exit %d:\n%s", code, report)
 			}
 			s.mustType("git diff --exit-code origin/main")
@@ -182,7 +182,7 @@ func TestConventionalCommits(t *testing.T) {
 		{"kubectl apl history web", "fix(web)!: scale up"},
 		{"kubectl apl undo --push", "Pushed"},
 		{"git diff --exit-code before && git log -1 --format=%s", "revert: fix(web)!: scale up"},
-		{"kubectl apl undo", "This takes back an undo"},
+		{"kubectl apl undo", "This reverts an undo"},
 	} {
 		if got := s.mustType(step.line); !strings.Contains(got, step.want) {
 			t.Errorf("%s lacks %q:\n%s", step.line, step.want, got)

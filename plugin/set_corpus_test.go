@@ -275,7 +275,7 @@ func TestApplyOnARealPlatform(t *testing.T) {
 			t.Errorf("%s would change:\n%.2000s", app, out)
 		}
 		r.write(t, file, strings.ReplaceAll(rendered, "\nmetadata:\n", "\nmetadata:\n  uid: a\n")) // This is refused without a search.
-		if _, _, warnings := runMain(t, "apply", "-f", file, "--repo", r.dir, "--charts", r.charts); strings.Contains(warnings, "make your change again") {
+		if _, _, warnings := runMain(t, "apply", "-f", file, "--repo", r.dir, "--charts", r.charts); strings.Contains(warnings, "redo your change") {
 			t.Errorf("the fresh render of %s counts as outdated:\n%.2000s", app, warnings)
 		}
 	}

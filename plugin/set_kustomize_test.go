@@ -186,7 +186,7 @@ func TestSetWithoutAChart(t *testing.T) {
 		},
 		"a variable before its reference": {
 			files{"base/web.yaml": strings.Replace(plainWeb, "env:\n", "env:\n        - name: A\n", 1)},
-			"set env deployment/web A=$(LEVEL) --app prod --file base/web.yaml", "^Refused.*A would stand before LEVEL", "",
+			"set env deployment/web A=$(LEVEL) --app prod --file base/web.yaml", "^Refused.*A would come before LEVEL", "",
 		},
 		"an unknown kind": {
 			files{"base/web.yaml": strings.NewReplacer("apps/v1", "apps.openshift.io/v1", "Deployment", "DeploymentConfig").Replace(plainWeb)},
@@ -304,5 +304,5 @@ func TestWhyTakesTheNameOfAVariable(t *testing.T) {
 	} {
 		r.expect(t, "why deployment/web "+field, plugin.ExitDone, want)
 	}
-	r.expect(t, "why deployment/web OTHER", plugin.ExitFinding, "no field OTHER.*may be a variable from envFrom")
+	r.expect(t, "why deployment/web OTHER", plugin.ExitFinding, "no field OTHER.*may come from envFrom")
 }

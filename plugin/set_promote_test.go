@@ -100,7 +100,7 @@ func TestPromote(t *testing.T) {
 			files: plain(webAs("web", "shop:2")+webAs("mail", "mail:1"), webAs("web", "shop:1")+webAs("bill", "bill:1")),
 			want:  "^OK.*LEFT ALONE.* prod deployment/bill main staging deployment/mail main", images: "shop:2 bill:1",
 		},
-		"no partner at all": {files: plain(webAs("mail", "mail:1"), webAs("web", "shop:1")), code: 1, want: "^Refused.*no container has a partner in staging"},
+		"no partner at all": {files: plain(webAs("mail", "mail:1"), webAs("web", "shop:1")), code: 1, want: "^Refused.*no container has a match in staging"},
 		"only the named workload": {
 			files: plain(webAs("web", "shop:2")+webAs("job", "shop:3"), twoShops), args: "deployment/web " + promote, want: "^OK", images: "shop:2 shop:1",
 		},
@@ -135,7 +135,7 @@ func TestPromote(t *testing.T) {
 		"a chart in a kustomization": {files: with(inKustomization("staging", "tag: '2'\n"), inKustomization("prod", "tag: '1'\n")), want: "^OK", images: "shop:2"},
 		"an assumed source": {
 			files: with(overlays(webAs("web", "shop:1"), "", ""), files{"envs/dev/kustomization.yaml": "resources: [../../base]\nimages: [{name: shop, newTag: '2'}]\n"}),
-			args:  "prod --from envs/dev", want: "^OK.*envs/dev are read from git. Its Application is not there", images: "shop:2",
+			args:  "prod --from envs/dev", want: "^OK.*envs/dev are read from git. Its Application is not in git", images: "shop:2",
 		},
 		"several targets, and the source among them": {
 			files: with(plain(webAs("web", "shop:2"), webAs("web", "shop:1")), files{"edge/all.yaml": webAs("web", "shop:0"), "apps/edge.yaml": teamApplication("edge", folderSource("edge"))}),
@@ -148,7 +148,7 @@ func TestPromote(t *testing.T) {
 
 		"an uncertain partner": {
 			files: plain(webAs("a", "shop:2")+webAs("b", "shop:3"), webAs("web", "shop:1")),
-			code:  1, want: "^Refused.*no certain partner.*deployment/a main=shop:2, deployment/b main=shop:3",
+			code:  1, want: "^Refused.*no clear match.*deployment/a main=shop:2, deployment/b main=shop:3",
 		},
 		"which --keep-going leaves out": {
 			files: plain(webAs("a", "shop:2")+webAs("b", "shop:3")+webAs("db", "db:2"), webAs("web", "shop:1")+webAs("db", "db:1")),
@@ -168,7 +168,7 @@ func TestPromote(t *testing.T) {
 		"a key for two tags": {files: charts(ownTag, "tag: '2'\njobTag: '3'", "tag: '1'"), code: 1, want: "^Refused.*each needs its own key"},
 		"a tag that is a secret": {
 			files: charts(webAs("web", "shop:{{ .Values.word }}")+"---\napiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData: {token: {{ quote .Values.word }} }\n", "word: "+generated, "word: '1'"),
-			code:  1, want: "^Refused.*whose tag is a secret of staging",
+			code:  1, want: "^Refused.*whose tag is a secret value of staging",
 		},
 		"a source that does not render": {files: overlays(twoShops, "namePrefx: a", ""), code: 2, want: "^error: --from: staging: .*namePrefx"},
 		"an unknown source":             {files: plain(twoShops, twoShops), args: "--from stagign --app prod", code: 2, want: `--from: no app is named "stagign".*staging`},
@@ -201,7 +201,7 @@ func TestPromoteFromAnotherBranch(t *testing.T) {
 	files := overlayFiles("staging", "prod")
 	files["apps/staging.yaml"] = strings.Replace(files["apps/staging.yaml"], "HEAD", "next", 1)
 	r, git := newRepoWithAuthor(t, files)
-	r.expect(t, "set image --from staging --app prod --offline", 2, "staging follows the branch next, so the work tree does not show its images")
+	r.expect(t, "set image --from staging --app prod --offline", 2, "staging tracks the branch next, so the work tree does not show its images")
 	git.Git(t, "switch", "-qc", "next")
 	r.expect(t, "set image --from staging --app prod --offline", 0, "Nothing to do")
 }

@@ -147,13 +147,13 @@ func TestHealthyMeansArrived(t *testing.T) {
 				fmt.Sprintf("{apiVersion: v1, kind: ConfigMap, data: {state: %q}}", state))
 		}
 		report("failed")
-		u.want(1, "status", "the last round of apl-operator failed: no default storage class")
+		u.want(1, "status", "the last reconciliation of apl-operator failed: no default storage class")
 		await.Until(t, "the state", func() bool {
 			_, out := u.run("status", "-o=json")
 			return controller.metric("operator_failing") == 1 && strings.Contains(out, "operatorError")
 		})
 		report("in-progress")
-		u.want(1, "status shop/web", "the last round of apl-operator failed")
+		u.want(1, "status shop/web", "the last reconciliation of apl-operator failed")
 		report("succeeded")
 		await.Until(t, "the metric", func() bool { return controller.metric("operator_failing") == 0 })
 		u.awaitHealth(controller)

@@ -201,7 +201,7 @@ func TestKindOfRepository(t *testing.T) {
 		library := filepath.Join(must(os.Getwd()), root, "ci/lib.sh")
 		_, code := m.with("APL_PATH=.").run(repo, "sh", "-c", `. "$1" && is_values_repo`, "sh", library)
 		out, _ := m.run(repo, "kubectl-apl", "validate", "--changed-since=HEAD", "--only-new")
-		if isRefused := strings.Contains(out, "is not for a values repo"); isRefused != isValuesRepo || (code == 0) != isValuesRepo {
+		if isRefused := strings.Contains(out, "does not apply to a values repo"); isRefused != isValuesRepo || (code == 0) != isValuesRepo {
 			t.Errorf("%s: the script exits %d, and kubectl-apl prints %s", file, code, out)
 		}
 	}

@@ -324,6 +324,6 @@ func TestActionFetchesWhatAPartialCloneLacks(t *testing.T) {
 	j.git(j.workspace, "remote", "add", "origin", "file://"+values)
 	j.git(j.workspace, "fetch", "--quiet", "--depth=2", "--filter=blob:none", "origin", pr.merge)
 	j.with("GIT_NO_LAZY_FETCH=0").git(j.workspace, "checkout", "--quiet", pr.merge)
-	contains(t, j.exits(2, j.workspace, "kubectl-apl", "diff", "--base", pr.base), "as in a partial clone")
+	contains(t, j.exits(2, j.workspace, "kubectl-apl", "diff", "--base", pr.base), "happens in a partial clone")
 	contains(t, j.ends(true).summary, "1 changed")
 }

@@ -127,6 +127,6 @@ func (m *manifestReader) fault(rule string, severity finding.Severity, at positi
 	}
 	m.findings = append(m.findings, at.finding(rule, severity, m.path, message, next))
 	if m.faults == maxFaults {
-		m.findings[len(m.findings)-1].Message += "; further problems in this file are omitted"
+		m.findings[len(m.findings)-1].Message += "; other problems in this file are omitted"
 	}
 }

@@ -36,7 +36,7 @@ func secretAdvice(f finding.Finding, scope string) finding.Advice {
 	}
 	step := f.Next
 	if !strings.Contains(step.String(), layout.ConfigFile) {
-		step += ", or accept the place under secrets: in " + layout.ConfigFile
+		step += ", or add an exception under secrets: in " + layout.ConfigFile
 	}
 	place := f.Path
 	if place == "" { // the secret is in a comment

@@ -105,7 +105,7 @@ func (r *run) unknownApps(apps *settings.Apps) []finding.Finding {
 			continue
 		}
 		if len(out) >= maxUnknown {
-			out[len(out)-1].Message += "; further unknown entries are omitted"
+			out[len(out)-1].Message += "; other unknown entries are omitted"
 			break
 		}
 		const message = "no platform release uses this app's settings"

@@ -129,7 +129,7 @@ func TestSecretCases(t *testing.T) {
 		"E5": {"a private key is one, a certificate none", "ca: |\n" + certificate + "key: |\n" + key, []said{{check.RuleSecret, e, "5:1", "key", []string{"secret-private-key: "}}}},
 		"E7": {"arguments, and pairs of name and value", "args: [\"--db-user=app\", \"--db-password=Xw31kjQ0\"]\nextraEnv:\n- {name: REGISTRY_PASSWORD, value: HB064HiIjHGb3CXlMaXZjljENUhJdv}\n- {name: PASSWORD_FILE, value: /run/secrets/db}\njavaOpts: -Djavax.net.ssl.keyStorePassword=changeit\n",
 			[]said{{check.RuleSecret, e, "1:25", "args[1]", []string{"secret-argument: "}}, {check.RuleSecret, e, "3:29", "extraEnv[0].value", []string{"secret-named-env: "}},
-				{check.RuleSecret, w, "5:1", "javaOpts", []string{"well-known default", "or accept the place under secrets: in .apl.yaml: - {app: shop/web, "}}}},
+				{check.RuleSecret, w, "5:1", "javaOpts", []string{"well-known default", "or add an exception under secrets: in .apl.yaml: - {app: shop/web, "}}}},
 		"E9": {"paths, templates and placeholders are none, a weak password is one", "pwFile: /run/secrets/root\npassword: \"{{ .Values.global.pw }}\"\nadminPassword: \"\"\nsecret: CHANGE_ME\napiKey: ${API_KEY}\nvault: ref+vault://kv/web#/pw\ndb: {password: CHANGE_ME_9f3k2}\n",
 			[]said{{check.RuleSecret, i, "4:1", "secret", []string{"(placeholder)"}}, {check.RuleSecret, e, "7:6", "db.password", []string{"secret-named-key: "}}}},
 	} {

@@ -34,7 +34,7 @@ func (r *run) checkDestination(ctx context.Context, rootApp, name string) error 
 	case r.write.Wait:
 		return fmt.Errorf("--wait: Argo CD reads the branch %s, not %s, so nothing was written; switch to it, or leave out --wait", branch, pushed)
 	default:
-		r.Warn("Argo CD reads the branch %s, so the change arrives only when %s is merged into it", branch, pushed)
+		r.Warn("Argo CD reads the branch %s, so the change is deployed only when %s is merged into it", branch, pushed)
 	}
 	return nil
 }

@@ -53,7 +53,7 @@ func MigrateSettings(ctx context.Context, deps Deps, write Write, options settin
 			return result, err
 		}
 		if err != nil {
-			r.Warn("a run would be refused: %v", err)
+			r.Warn("a real run would be refused: %v", err)
 		}
 	}
 	files := commit.Plan{Message: plan.Message()}

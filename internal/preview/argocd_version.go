@@ -124,7 +124,7 @@ func (r Request) versionNotes() []string {
 		tools = append(tools, "Kustomize "+later.argoCD.Kustomize())
 	}
 	if tools != nil {
-		notes = append(notes, fmt.Sprintf("The change takes Argo CD from %s to %s. All apps are compared as %s will render them.",
+		notes = append(notes, fmt.Sprintf("The change moves Argo CD from %s to %s. All apps are compared as %s will render them.",
 			r.argoCD, later.argoCD, strings.Join(tools, " and ")))
 	}
 	later.Cluster.ArgoCD = later.argoCD.String()
@@ -157,7 +157,7 @@ func withAssumedVersion(compare func(argoversion.Version) (*result.Report, error
 	}
 	older, err := compare(argoversion.MustParse(argoversion.Oldest))
 	if err != nil { // Such as a named app that only the reference generates.
-		report.Notes = append(report.Notes, fmt.Sprintf("This holds for Argo CD %s. For %s, the preview fails.", argoversion.Reference, argoversion.Oldest))
+		report.Notes = append(report.Notes, fmt.Sprintf("This result is for Argo CD %s. For %s, the preview fails.", argoversion.Reference, argoversion.Oldest))
 		return report, nil //nolint:nilerr // The note reports it.
 	}
 	assumeVersion(report, older)
@@ -168,7 +168,7 @@ func withAssumedVersion(compare func(argoversion.Version) (*result.Report, error
 func assumeVersion(report, older *result.Report) {
 	assumption := result.Assumption{
 		Kind: result.AssumedArgoCD, Flag: "--argocd-version VERSION",
-		Detail: fmt.Sprintf("Argo CD is %s; with %s, the change has another effect", argoversion.Reference, argoversion.Oldest),
+		Detail: fmt.Sprintf("Argo CD is %s; with %s, the change has a different effect", argoversion.Reference, argoversion.Oldest),
 	}
 	effects, olderEffects := effectsByEntry(report), effectsByEntry(older)
 	for i, a := range report.Apps {

@@ -121,6 +121,6 @@ func assumeHelm(major helmversion.Major, synced syncrisk.Assessment) result.Assu
 	for _, o := range synced.Objects {
 		o.Await("with Helm " + string(major))
 	}
-	detail := fmt.Sprintf("Argo CD runs Helm %s, with which the change does more than with the other version", major)
+	detail := fmt.Sprintf("Argo CD runs Helm %s; with the other Helm version, the change has a smaller effect", major)
 	return result.Assumption{Kind: result.AssumedArgoCD, Detail: detail, Flag: "--argocd-version VERSION"}
 }

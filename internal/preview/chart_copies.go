@@ -71,7 +71,7 @@ func staleCopyOfEntry(n *graph.Node, entry *render.ChartInput) []finding.Finding
 	}
 	f := finding.Finding{Rule: ruleDependencies, Severity: finding.Warning, File: entry.Kustomization}
 	f.Message = phrase.Printable(fmt.Sprintf("%s %s is not deployed: helmCharts asks for it, but %s holds %s", path.Base(entry.Copy), entry.Version, entry.Copy, held))
-	f.Next = "replace the copy, or remove it and give the entry a repo"
+	f.Next = "replace the copy, or remove it and set repo in the helmCharts entry"
 	if doc, err := values.Parse(f.File, n.Side.Tree.Peek(f.File)); err == nil {
 		f.Line, _ = doc.Position(values.PathOf("helmCharts").Index(entry.Entry).Key("version"))
 	}

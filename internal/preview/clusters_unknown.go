@@ -92,7 +92,7 @@ func reportClusters(apps *graph.Graph, report *result.Report, pairs []*graph.Pai
 		case !isQuiet, listed >= 0:
 			continue
 		case p.After.AssumesClusters() && p.After.MayReachOtherClusters():
-			entry.SetReason(graph.ClustersError("its apps for clusters that are not known may read a changed file"))
+			entry.SetReason(graph.ClustersError("it may generate apps for unknown clusters, and those apps may read a changed file"))
 		default:
 			continue
 		}

@@ -25,11 +25,11 @@ func (c *description) noteArrival() {
 			switch {
 			case layer.Field == render.FieldValuesObject && !c.Pair.KeepsNulls() && comesBack(after, key):
 				f.Rule = syncrisk.RuleNullDropped
-				f.Message = "the Application is not known to be applied server-side, so it loses this null, and the value stays"
+				f.Message = "unless the Application is applied server-side, this null is dropped and the value stays"
 				f.Next = "move the null to a value file, or apply the Application with ServerSideApply=true"
 			case c.isHelmAssumed && staysUnderHelm4(after, key):
 				f.Rule = syncrisk.RuleNullByHelm
-				f.Message = "Helm 4, which Argo CD has from 3.5 on, drops this null, and the value then stays"
+				f.Message = "Helm 4, which Argo CD uses since 3.5, drops this null, and the value then stays"
 				f.Next = "set helm: in .apl.yaml to the version that Argo CD runs, or move the null to a value file"
 			default:
 				continue
@@ -51,7 +51,7 @@ func (c *description) noteUnapplied() {
 	c.Findings = append(c.Findings, finding.Finding{
 		Rule: syncrisk.RuleUnapplied, Severity: finding.Info, App: c.Name, File: root.After.File, Line: root.After.Line,
 		Message: "no known app applies this file, so a push alone may change nothing",
-		Next:    "run " + finding.Command("kubectl apply -f", root.After.File) + ", or pass -f with the app that applies it",
+		Next:    "run " + finding.Command("kubectl apply -f", root.After.File) + ", or pass -f with the Application that applies it",
 	})
 }
 

@@ -27,7 +27,7 @@ func (c *description) stateAssumptions() {
 		}
 	}
 	if c.Pair.IsPassedOver() && c.Reason == "" {
-		detail := "something applies " + c.Pair.Root().Node().File + ", which no known app does"
+		detail := "something outside git applies " + c.Pair.Root().Node().File + ", since no known app does"
 		c.Assume(result.Assumption{Kind: result.AssumedApplication, Detail: detail})
 	}
 	c.assumeBuildOptions()

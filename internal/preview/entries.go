@@ -70,8 +70,8 @@ func unrendered(found *assume.Map, p *graph.Pair, shown witnesses, detector *sec
 		entry.Cause = result.CauseUnavailable
 		entry.IsUnavailable = true
 		url = argocd.RedactURL(url)
-		cause := errors.New(url + " matches no remote, but the app's files changed here")
-		entry.SetReason(finding.WithNext(cause, finding.Advicef("pass --repo-map %s=. if it is this repo", url)))
+		cause := errors.New(url + " matches no remote of this clone, but the app's files changed here")
+		entry.SetReason(finding.WithNext(cause, finding.Advicef("pass --repo-map %s=. if that URL is this repo", url)))
 		return entry, true
 	}
 	err := whyUnknown(n)

@@ -21,7 +21,7 @@ import (
 // accountForFiles returns an entry for each changed file that an app could deploy, but that no app reads. It adds the
 // charts whose Applications are unknown, and the links that Argo CD refuses.
 func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[string]error) (entries []result.App) {
-	const advice = "no known Application reads it; if one that is not in git does, pass that with -f, or else add the path to preview.ignore in .apl.yaml"
+	const advice = "no known Application reads it; pass its Application with -f, or add the path to preview.ignore in .apl.yaml"
 	l := apps.NewLedger(pairs)
 	omitted := map[graph.Omission]bool{}
 	onOtherBranch := sync.OnceValue(func() changeset.Paths { return apps.NamedForOtherBranches(pairs, l) })
@@ -39,7 +39,7 @@ func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[s
 			entries = append(entries, entry)
 		case !apps.IsUnowned(name, l):
 		case onOtherBranch().Covers(name):
-			entries = append(entries, unowned(name, "only apps that follow another branch are known to read it"))
+			entries = append(entries, unowned(name, "only apps that track another branch are known to read it"))
 		case isOmitted && omitted[omission]:
 		case isOmitted:
 			omitted[omission] = true
@@ -50,7 +50,7 @@ func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[s
 	}
 	for _, dir := range changeset.TopCharts(apps.Work.Tree) {
 		if chart := path.Join(dir, render.ChartFile); !l.Read.Covers(chart) && !apps.Ignores(chart) && render.DeclaresApps(apps.Work.Tree, dir) {
-			entry := unowned(dir, "the chart renders Applications, but not with its default values, and its own Application is not in git; pass that with -f")
+			entry := unowned(dir, "the chart renders Applications only with non-default values, and the Application that sets them is not in git; pass it with -f")
 			entry.Reach = assume.ReachOfUnknownChart(apps.Changes, dir)
 			entries = append(entries, entry)
 		}
@@ -62,7 +62,7 @@ func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[s
 func unrenderedGuesses(failed map[string]error) (entries []result.App) {
 	for _, name := range slices.Sorted(maps.Keys(failed)) {
 		entry := unowned(name, "")
-		entry.SetReason(finding.WithNext(errors.New("its Application is not in git"), finding.Advicef("pass that with -f (%v)", failed[name])))
+		entry.SetReason(finding.WithNext(errors.New("its Application is not in git"), finding.Advicef("pass the Application with -f (%v)", failed[name])))
 		entry.IsAssumed = true
 		entries = append(entries, entry)
 	}
@@ -118,6 +118,6 @@ func unowned(name, reason string) result.App {
 
 func escapingLink(name string) result.App {
 	f := finding.Finding{Rule: result.RuleFailed, Severity: finding.Error, App: name, File: name,
-		Message: "the symbolic link leads out of the repo, so Argo CD renders no app from it", Next: "remove the link"}
+		Message: "the symbolic link points outside the repo, so Argo CD renders no app from this repo", Next: "remove the link"}
 	return result.App{Name: name, File: name, Result: result.Failed, Findings: []finding.Finding{f}}
 }

@@ -81,7 +81,7 @@ func (c *description) noteIdleTemplates(files []string) {
 func (c *description) doubtIdleValues() {
 	hasMadeUpValue := func(r *rendered.Release) bool { return appset.UnknownPart.MatchString(phrase.JSON(r.Values)) }
 	if c.Result == result.Same && len(c.Values) > 0 && slices.ContainsFunc(c.After.Releases, hasMadeUpValue) {
-		cause := errors.New("the changed values have no effect with made-up parameters of its generator")
+		cause := errors.New("the changed values have no effect with the placeholder parameters of its generator")
 		c.leaveOut(finding.WithNext(cause, "pass a real Application with -f"), result.NotCompared)
 		c.Cause = result.CauseGenerator
 	}

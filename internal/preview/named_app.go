@@ -66,7 +66,7 @@ func (a *Apps) One(name string) (NamedApp, error) {
 	case 1:
 		return NamedApp{Pair: apps[0], Among: a, NameToday: apps[0].Name()}, nil
 	}
-	return NamedApp{}, fmt.Errorf("%q fits %d apps; name one of %s", name, len(apps), phrase.List(names, few))
+	return NamedApp{}, fmt.Errorf("%q matches %d apps; name one of %s", name, len(apps), phrase.List(names, few))
 }
 
 // Each is like One, but a pattern or the name of a set can mean several Applications.

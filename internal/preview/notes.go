@@ -54,14 +54,14 @@ func branchNotes(apps *graph.Graph, pairs []*graph.Pair, descriptions []*descrip
 	}
 	for _, branch := range slices.Sorted(maps.Keys(elsewhere)) {
 		cause := " the branch " + branch + ", so this change does not reach "
-		note(elsewhere[branch], "follows"+cause+"it yet", "follow"+cause+"them yet")
+		note(elsewhere[branch], "tracks"+cause+"it yet", "track"+cause+"them yet")
 	}
 	for _, branch := range slices.Sorted(maps.Keys(assumed)) {
 		when := " this change once it is on the branch " + branch
 		note(assumed[branch], "gets"+when, "get"+when)
 	}
 	if frozen != nil {
-		const cause = " spec, because applicationsSync lets the ApplicationSet update nothing"
+		const cause = " spec, because the applicationsSync policy of the ApplicationSet prevents updates"
 		note(frozen, "keeps its"+cause, "keep their"+cause)
 	}
 	return notes

@@ -110,13 +110,13 @@ func (p *platform) warnOfDowngrade(report *result.Report) {
 	i := slices.IndexFunc(report.Apps, func(a result.App) bool { return a.Name == file })
 	if i < 0 {
 		i = len(report.Apps)
-		const reason = "an earlier apl-operator reads the settings"
+		const reason = "an older apl-operator would read the upgraded settings"
 		report.Apps = append(report.Apps, result.App{Name: file, File: file, Result: result.NotCompared, Cause: result.CauseOperator, Reason: reason})
 	}
 	report.Apps[i].Findings = append(report.Apps[i].Findings, finding.Finding{
 		Rule: ruleDowngrade, Severity: finding.Warning, App: file, File: file, Line: line,
-		Message: "the platform goes back from " + from + " to " + to + "; if the upgrade has migrated the settings, apl-operator can delete apps with their data",
-		Next:    "keep the version, and override the value that does harm, or upgrade to a version with a fix",
+		Message: "the platform is downgraded from " + from + " to " + to + "; if the upgrade has migrated the settings, apl-operator can delete apps with their data",
+		Next:    "keep the version and override the problematic value, or upgrade to a version with a fix",
 	})
 }
 
@@ -124,7 +124,7 @@ func (p *platform) warnOfDowngrade(report *result.Report) {
 func unknownRelease(d settingschange.Deletion) result.App {
 	entry := result.App{
 		Name: d.ID.String(), Application: d.ID.Name(), File: d.File, Line: d.Line, Result: result.Removed, Cause: result.CauseOperator,
-		Risks: []syncrisk.Risk{{Kind: syncrisk.DataLoss, Detail: "all that it deployed, which git does not have", Condition: d.Condition}},
+		Risks: []syncrisk.Risk{{Kind: syncrisk.DataLoss, Detail: "everything it deployed (these objects are not in git)", Condition: d.Condition}},
 	}
 	entry.SetReason(finding.WithNext(errors.New("its objects are not in git"), "pass --helmfile with a clone of apl-core"))
 	return entry
@@ -142,7 +142,7 @@ func (p *platform) deletionNotes() (notes []string) {
 		releases[why] = append(releases[why], d.ID.String())
 	}
 	for _, why := range slices.Sorted(maps.Keys(releases)) {
-		notes = append(notes, fmt.Sprintf("apl-operator deletes these, because %s: %s.", why, phrase.List(releases[why], most)))
+		notes = append(notes, fmt.Sprintf("apl-operator deletes these apps, because %s: %s.", why, phrase.List(releases[why], most)))
 	}
 	return notes
 }

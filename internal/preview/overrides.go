@@ -48,7 +48,7 @@ func (c *description) checkOverrides(ctx context.Context, u drift.Upgrade, befor
 			continue
 		}
 		if c.mask.Covers(at) || c.mask.Contents.HasWord(f.Message) {
-			f.Message = "the override hides a change of a value that is secret"
+			f.Message = "the override prevents a change to a secret value from taking effect"
 		}
 		f.App, f.File, f.Line, f.Column = c.Name, c.After.File, c.After.Line, 0
 		f.Message = c.mask.Hide(f.Message)

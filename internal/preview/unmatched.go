@@ -85,7 +85,7 @@ func describeUnmatched(entry render.UnmatchedEntry) (message, next string) {
 		const few = 5
 		next = "remove the entry"
 		if len(entry.Images) > 0 {
-			next += ", or name an image as the bases leave it: " + phrase.List(entry.Images, few)
+			next += ", or use an image name that the bases produce: " + phrase.List(entry.Images, few)
 		}
 		return fmt.Sprintf("the entry %s of images matches no container", entry.Image), next
 	}
@@ -100,5 +100,5 @@ func describeUnmatched(entry render.UnmatchedEntry) (message, next string) {
 		}
 	}
 	message = "the patch matches no object: its target is {" + strings.Join(fields, ", ") + "}"
-	return message, "remove the patch, or name its object as the bases leave it"
+	return message, "remove the patch, or target the object by the name that the bases give it"
 }

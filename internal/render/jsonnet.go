@@ -72,7 +72,7 @@ func (d *directory) evaluate(ctx context.Context) (map[string][]byte, error) {
 		return nil, nil
 	}
 	if differsInOlderJsonnet(d.program) && !d.version.Has(argoversion.NewerJsonnet) {
-		return nil, Unsupported("its result can depend on go-jsonnet 0.22, which is built in, but comes only with %s", argoversion.NewerJsonnet.Versions())
+		return nil, Unsupported("its result may differ: this tool uses go-jsonnet 0.22, which only %s has", argoversion.NewerJsonnet.Versions())
 	}
 	texts, err := d.evaluator.Evaluate(ctx, d.program)
 	if errors.Is(err, jsonnet.ErrOutside) || errors.Is(err, errors.ErrUnsupported) {

@@ -61,7 +61,7 @@ func TestJsonnet(t *testing.T) {
 		"a linked file":           {"", object("import 'l'"), files{"web/l": "-> ../lib/l", "lib/l": "importstr 'v'", "lib/v": "lib", "web/v": "web"}, "j=web."},
 		"one file in three ways":  {"", object("(import 'n') + (importstr 'n') + (importbin 'n')[0]"), files{"web/n": "1"}, "j=1149."},
 		"an unused import":        {"", "local a = import 'gone', b = import '/b', c = import 'c';" + object("'x'"), files{"web/c": "{"}, "j=x."},
-		"a missing import":        {"", "\n import 'gone'", nil, "fails: web/j.jsonnet:2:2: the import of gone finds no file"},
+		"a missing import":        {"", "\n import 'gone'", nil, "fails: web/j.jsonnet:2:2: the import of gone matches no file"},
 		"a newer function":        {"", "if std.isNull(1) then [] else []", nil, "."},
 		"an escape in its path":   {"", object(`importstr '\u0076'`), everywhere, "unsupported: web/j.jsonnet:1:72: the path of an import has an escape"},
 		"files that import again": {"", object("(import 'a').v"), files{"web/a": "{v: (import 'b').v, w: 'w'}", "web/b": "{v: (import 'a').w}"}, "j=w."},
@@ -80,7 +80,7 @@ func TestJsonnetStaysInTheRepo(t *testing.T) {
 	}
 	t.Chdir(dir)
 	t.Setenv("OUTSIDE", "leaked")
-	const leaves, missing, library = "leads out of the repo", "finds no file", "is not a folder inside the repo"
+	const leaves, missing, library = "leads out of the repo", "matches no file", "is not a folder inside the repo"
 	up := strings.Repeat("../", 20)
 	for _, keyword := range []string{"import", "importstr", "importbin"} {
 		for name, c := range map[string]struct {
@@ -157,7 +157,7 @@ func TestJsonnetDeclares(t *testing.T) {
 }
 
 func TestJsonnetOfAnOlderArgoCD(t *testing.T) {
-	const differs = "unsupported: its result can depend on go-jsonnet 0.22"
+	const differs = "unsupported: its result may differ: this tool uses go-jsonnet 0.22"
 	const stream = "if std.parseYaml(importstr 'v') == 1 then [] else []"
 	for name, c := range map[string]struct{ code, yaml, want string }{
 		"a new function":    {"if std.isNull(1) then [] else []", "", differs},

@@ -124,7 +124,7 @@ func (w *kustomizeWalk) includeData(ctx context.Context, k *kustomization, entry
 	if !isSecret || !mayBeLiteral {
 		return includedFile{}
 	}
-	const problem = "an entry of a Secret's envs or files names no file that can be read; write KEY=VALUE under literals"
+	const problem = "an entry of a Secret's envs or files is not a readable file; write KEY=VALUE under literals"
 	if refused == nil && w.refused != nil {
 		w.refused = &values.Error{Name: k.file.Name, Line: k.file.lineOf(entry), Message: problem}
 	}

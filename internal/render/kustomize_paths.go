@@ -96,7 +96,7 @@ func (w *kustomizeWalk) resolve(ctx context.Context, from *kustomization, entry 
 
 func (w *kustomizeWalk) openRemote(ctx context.Context, from *kustomization, entry string, remote kustomize.Remote) *kustomization {
 	if strings.HasPrefix(remote.URL, "file://") {
-		w.skip(Unsupported("%s names a repo on the machine of Argo CD", from.file.Name))
+		w.skip(Unsupported("%s refers to a local repo on the Argo CD server", from.file.Name))
 		return nil
 	}
 	key := kustomize.Remote{URL: remote.URL, Ref: remote.Ref}
@@ -111,7 +111,7 @@ func (w *kustomizeWalk) openRemote(ctx context.Context, from *kustomization, ent
 	repo := w.repos[key]
 	switch info, err := fs.Stat(repo.files, remote.Dir); {
 	case !fs.ValidPath(remote.Dir), errors.Is(err, fs.ErrNotExist), err == nil && !info.IsDir():
-		w.refuseEntry(from, entry, "names no folder of that repo")
+		w.refuseEntry(from, entry, "is not a folder of that repo")
 	case err != nil:
 		w.skip(err)
 	default:

@@ -70,7 +70,7 @@ func (w *kustomizeWalk) pluginFiles(ctx context.Context, from *kustomization, en
 	}
 	plain := types.Kustomization{TypeMeta: folder.TypeMeta, MetaData: folder.MetaData, Resources: folder.Resources}
 	if !reflect.DeepEqual(*folder.Kustomization, plain) {
-		w.skip(Unsupported("%s builds the configurations of plugins, which is supported only if it has nothing but resources", folder.file.Name))
+		w.skip(Unsupported("%s builds plugin configurations, which is supported only for a kustomization that has just resources", folder.file.Name))
 		w.follow(ctx, folder)
 		return nil
 	}

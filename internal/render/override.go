@@ -36,7 +36,7 @@ func (s *loading) nameInstance() error {
 	case s.has(s.file(overrideFile(plain))):
 		s.instance = plain
 		return finding.WithNext(Unsupported("Argo CD reads %s only if it runs in the namespace %s", overrideFile(plain), s.namespace),
-			"name its namespace with --namespace")
+			"pass Argo CD's namespace with --namespace")
 	}
 	return nil
 }

@@ -44,7 +44,7 @@ func (s *loading) readMatches(ctx context.Context, entry string) ([]File, error)
 		return nil, fmt.Errorf("the pattern %s of helm.valueFiles leads out of its repo", shown)
 	}
 	if _, err := fs.ReadFile(checkout.Files, pattern); err == nil {
-		return nil, Unsupported("the value file %s has the name of a pattern, so its use depends on the version of Argo CD", shown)
+		return nil, Unsupported("the value file %s has glob characters in its name, so its use depends on the version of Argo CD", shown)
 	}
 	names, err := doublestar.Glob(&boundedListings{FS: checkout.Files}, pattern, doublestar.WithFailOnIOErrors())
 	if err != nil {

@@ -24,7 +24,7 @@ func TestValueFilePatterns(t *testing.T) {
 		"a link to nothing":          {"valueFiles: ['env/*.yaml'], ignoreMissingValueFiles: true", files{"web/env/b.yaml": "-> gone"}, "fails: "},
 		"an invalid pattern":         {"valueFiles: ['env/[']", nil, "fails: the pattern web/env/[ of helm.valueFiles"},
 		"a pattern outside the repo": {"valueFiles: ['../../*']", nil, "fails: the pattern ../* of helm.valueFiles leads out"},
-		"a file with such a name":    {"valueFiles: ['[a].yaml']", files{"web/[a].yaml": "v: a"}, "unsupported: the value file web/[a].yaml has the name"},
+		"a file with such a name":    {"valueFiles: ['[a].yaml']", files{"web/[a].yaml": "v: a"}, "unsupported: the value file web/[a].yaml has glob characters"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			all := files{"web/env/a.yaml": "v: a", "web/env/z.yaml": "v: z", "web/env/sub/b.yaml": "v: sub"}

@@ -38,7 +38,7 @@ func TestResultsCrossTheProcess(t *testing.T) {
 		"p-a=one.": kustomized("", "{bases: [../base], namePrefix: p-}", nil),
 		"fails: web/kustomization.yaml: kustomize build fails: may not add resource": kustomized("", "resources: [a.yaml, ../base]", nil),
 		"j=one.": withJsonnet("", object("importstr 'v'"), files{"web/v": "one"}),
-		"fails: web/j.jsonnet:1:1: the import of gone finds no file":     withJsonnet("", "import 'gone'", nil),
+		"fails: web/j.jsonnet:1:1: the import of gone matches no file":   withJsonnet("", "import 'gone'", nil),
 		"unsupported: web/j.jsonnet:1:1: the import of /etc/x leads out": withJsonnet("", "import '/etc/x'", nil),
 	} {
 		checkInWorker(t, a, want)

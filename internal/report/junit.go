@@ -11,7 +11,7 @@ import (
 )
 
 // noApp names the suite for files that belong to no app.
-const noApp = "files of no app"
+const noApp = "files outside any app"
 
 // JUnit writes a report as JUnit XML. It follows junit-10.xsd of the Jenkins xUnit plugin, a format that other CI
 // systems also read. Each app is a suite and each checked Unit a test case. Findings that fail the run become one

@@ -123,12 +123,12 @@ func TestJUnit(t *testing.T) {
 	golden(t, written(t, report.JUnit, sample()),
 		`<?xml version="1.0" encoding="UTF-8"?>`,
 		`<testsuites name="kubectl-apl validate" tests="6" failures="2" errors="0">`,
-		`  <testsuite name="files of no app" tests="3" failures="1" errors="0">`,
-		`    <testcase name="the repo" classname="files of no app">`,
+		`  <testsuite name="files outside any app" tests="3" failures="1" errors="0">`,
+		`    <testcase name="the repo" classname="files outside any app">`,
 		`      <failure type="left-out" message="what is not known is an error">error: what is not known is an error&#xA;Rule: left-out</failure>`,
 		`    </testcase>`,
-		`    <testcase name="env/settings/apps.yaml" classname="files of no app"></testcase>`,
-		`    <testcase name="env/values/a b/ü%/x.yaml" classname="files of no app">`,
+		`    <testcase name="env/settings/apps.yaml" classname="files outside any app"></testcase>`,
+		`    <testcase name="env/values/a b/ü%/x.yaml" classname="files outside any app">`,
 		`      <system-out>env/values/a b/ü%/x.yaml: warning: nobody reads this&#xA;Rule: orphan-values</system-out>`,
 		`    </testcase>`,
 		`  </testsuite>`,
@@ -170,7 +170,7 @@ func TestJUnitUnits(t *testing.T) {
 	checkJUnit(t, r, text)
 	for _, want := range []string{
 		"<testcase name=\"one\" classname=\"a/a\">\n      <failure",
-		"<testcase name=\"both\" classname=\"files of no app\">\n      <failure",
+		"<testcase name=\"both\" classname=\"files outside any app\">\n      <failure",
 	} {
 		if !strings.Contains(text, want) {
 			t.Errorf("%q is not in\n%s", want, text)
@@ -183,8 +183,8 @@ func TestJUnitEmpty(t *testing.T) {
 	golden(t, written(t, report.JUnit, finding.NewReport(finding.Run{}, nil)),
 		`<?xml version="1.0" encoding="UTF-8"?>`,
 		`<testsuites name="kubectl-apl validate" tests="1" failures="0" errors="0">`,
-		`  <testsuite name="files of no app" tests="1" failures="0" errors="0">`,
-		`    <testcase name="the repo" classname="files of no app"></testcase>`,
+		`  <testsuite name="files outside any app" tests="1" failures="0" errors="0">`,
+		`    <testcase name="the repo" classname="files outside any app"></testcase>`,
 		`  </testsuite>`,
 		`</testsuites>`,
 	)

@@ -47,7 +47,7 @@ const (
 
 	// Apply never finds these two. They take the history of a value.
 	Dropped Cause = "no longer sets the value"
-	Undone  Cause = "has made a change that the override takes back"
+	Undone  Cause = "has made a change that the override reverts"
 )
 
 // Decidable reports whether the edit can win such a conflict. Otherwise, a person has to write the result.

@@ -65,7 +65,7 @@ func (o *applyOptions) run(ctx context.Context, _ []string) error {
 		o.argo.apps = manifests.Apps
 	}
 	if len(o.argo.apps) == 0 {
-		return finding.Errorf("name the app that gets the objects with --app; %s lists the apps", finding.Command("kubectl apl get"))
+		return finding.Errorf("specify the target app with --app; %s lists the apps", finding.Command("kubectl apl get"))
 	}
 	if err := o.checkWriteFlags(); err != nil {
 		return err
@@ -81,7 +81,7 @@ func (o *applyOptions) run(ctx context.Context, _ []string) error {
 	}
 	app := repo.Deployed()[0].Application
 	if others := group.Where(manifests.Apps, func(name string) bool { return name != app }); len(others) > 1 {
-		return finding.Errorf("the objects are of %d apps; start from the output of %s", len(manifests.Apps), finding.Command("kubectl apl render", app))
+		return finding.Errorf("the objects belong to %d apps; start from the output of %s", len(manifests.Apps), finding.Command("kubectl apl render", app))
 	}
 	o.identity = phrase.JSON([]any{"apply", o.objectNamespace(), o.argo.apps, repo.File, manifests.Digest()})
 	edits, err := objects.Apply(ctx, repo, objects.ApplyRequest{EditRequest: o.editRequest(), Manifests: manifests, Namespace: o.objectNamespace()})

@@ -81,9 +81,9 @@ func (o *repoOptions) platformFlag() (name string, instead finding.Advice) {
 		instead finding.Advice
 	}{
 		{"root-app", "leave it out"},
-		{"blame", finding.Command("kubectl apl why") + " names the last commit of a field, and git blame that of each line"},
+		{"blame", finding.Command("kubectl apl why") + " shows the last commit of a field, and git blame shows the last commit of each line"},
 		{"origin", "each value is listed with its file"}, {"rename", "use --set and --unset"},
-		{"follow", "no file follows another here"}, {"keep", "no file follows another here"},
+		{"follow", "overrides can follow only App Platform's managed values"}, {"keep", "overrides can follow only App Platform's managed values"},
 	} {
 		if o.Cmd.Flags().Changed(flag.name) {
 			return "--" + flag.name, flag.instead

@@ -210,7 +210,7 @@ func (o *diffOptions) openSides(ctx context.Context, open opener) (*source.Repo,
 	chartsFromInputs := o.charts.Dir != "" && !o.Cmd.Flags().Changed("charts")
 	if err == nil && o.Has("base") && chartsFromInputs && !o.sameChartsInput(repo) {
 		repo.Close()
-		return nil, fmt.Errorf("%s: the change sets inputs.charts, which could name any folder of this machine; pass --charts", layout.ConfigFile)
+		return nil, fmt.Errorf("%s: the change sets inputs.charts, which could point to any folder on this machine; pass --charts", layout.ConfigFile)
 	}
 	return repo, err
 }

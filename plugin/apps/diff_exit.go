@@ -75,7 +75,7 @@ func failOnOutcome(previewed *result.Report, failOn result.FailOn, metConditions
 	isUnknown := func(a result.App) bool { return a.Result == result.Failed || (a.Reason != "" && a.MayBeAffected()) }
 	switch {
 	case slices.ContainsFunc(previewed.Apps, isUnknown):
-		return passes + ", but the risks of what failed or was not compared are unknown."
+		return passes + ", but the risks are unknown for the apps that failed or were not compared."
 	case previewed.Incomplete():
 		return passes + ", with the assumptions below."
 	}

@@ -39,7 +39,7 @@ func (o *diffOptions) ignoredPaths(repo *source.Repo) func(path string) bool {
 		file, err := readConfigOf(side, name)
 		if err != nil {
 			// An error would also stop the preview of the change that repairs the file.
-			o.Warn("%s %s is unusable, so it ignores no path: %v", whose, name, err)
+			o.Warn("%s %s is unusable, so no paths are ignored: %v", whose, name, err)
 			continue
 		}
 		patterns := strings.Join(file.PreviewIgnore, "\n")

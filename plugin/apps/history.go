@@ -110,7 +110,7 @@ func (o *historyOptions) checkFlags(args []string) error {
 	}
 	duration, err := parseDuration(o.since)
 	if err != nil || duration <= 0 {
-		return fmt.Errorf("--since %q is no duration; pass one such as 30m, 2h or 3d", o.since)
+		return fmt.Errorf("--since %q is not a duration; pass one such as 30m, 2h or 3d", o.since)
 	}
 	o.earliest = o.Env.Now().Add(-duration)
 	return nil
@@ -146,7 +146,7 @@ func (o *historyOptions) limitOr(byDefault int) int {
 func (o *historyOptions) listValues(ctx context.Context, tree *repotree.Tree, clone *valuehistory.Repo, name string) error {
 	named, _ := itempath.Parse(o.path) // values.ParsePath below reports an invalid path.
 	if itempath.HasSelector(named) {   // such as env[name=A]
-		return fmt.Errorf("--path: use the list's key, %s; values --blame takes a path by identity", itempath.Key(named))
+		return fmt.Errorf("--path: use the list's key, %s; only values --blame accepts a path that selects a list item", itempath.Key(named))
 	}
 	path, err := values.ParsePath(o.path)
 	if err != nil {
@@ -204,7 +204,7 @@ func (o *historyOptions) request(ctx context.Context, tree *repotree.Tree, clone
 		return valuehistory.Request{}, err
 	}
 	if len(ids) > 1 {
-		return valuehistory.Request{}, fmt.Errorf("%q fits %d apps; name one of %s", name, len(ids), phrase.List(phrase.Strings(ids), report.Few))
+		return valuehistory.Request{}, fmt.Errorf("%q matches %d apps; name one of %s", name, len(ids), phrase.List(phrase.Strings(ids), report.Few))
 	}
 	application, _ := applist.Application(repo, ids[0]) // Ignore a broken file: that is when users need the history most.
 	return valuehistory.RequestFor(ids[0], application, o.OfflineHelm(ctx)), nil

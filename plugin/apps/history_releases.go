@@ -66,7 +66,7 @@ func (o *historyOptions) findWayBack(ctx context.Context, past pastApps, h *obje
 
 // wayBack tries the undo of a change, and returns the command for it.
 func (o *historyOptions) wayBack(ctx context.Context, past pastApps, last *objecthistory.Undo) undo.WayBack {
-	o.Streams.Busy(ctx, "trying the way back")
+	o.Streams.Busy(ctx, "checking the undo")
 	open := func(ctx context.Context, apps []string) (appedit.Repo, appedit.EditRequest, error) {
 		repo, err := o.withoutWarnings().openToRender(ctx, purpose{}, apps...)
 		var request appedit.EditRequest

@@ -123,7 +123,7 @@ func (o *setOptions) run(ctx context.Context, args []string) error {
 		return errors.New("--all cannot be used with a target; leave one out")
 	case o.flags.From != "":
 		if len(names)+len(o.argo.apps) == 0 {
-			return errors.New("--from needs a target; name the app that gets the images with --app")
+			return errors.New("--from needs a target; specify the app to update with --app")
 		}
 	case change.Retags() != nil && len(o.argo.apps) > 0:
 	case !o.all && len(names) == 0:

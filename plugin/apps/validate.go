@@ -202,7 +202,7 @@ func (o *validateOptions) isAboutChange() bool { return o.staged || o.changedSin
 // printResult prints the findings in the chosen format. read returns the files that people see excerpts of.
 func (o *validateOptions) printResult(result *check.Result, rules []finding.Rule, read func(string) ([]byte, error)) error {
 	if !o.isAboutChange() && len(result.Checked)+len(result.Findings) == 0 {
-		return errors.New("found nothing to check; run the command in the clone of a values repo or of another Argo CD repository, or name that with --repo")
+		return errors.New("found nothing to check; run the command in the clone of a values repo or of another Argo CD repository, or pass its path with --repo")
 	}
 	about := finding.Run{Version: o.Env.Version, Rules: rules, Checked: result.Checked, FailOn: o.failOn}
 	old := finding.NewReport(about, o.lowerOld())
@@ -217,7 +217,7 @@ func (o *validateOptions) printResult(result *check.Result, rules []finding.Rule
 	view.AddOldFindings(r, added.Summary, old.Findings)
 	var leftOut string
 	if o.unchecked > 0 {
-		leftOut = "That leaves out " + finding.Count(o.unchecked, "app") + " that cannot be rendered here."
+		leftOut = "Skipped " + finding.Count(o.unchecked, "app") + " that cannot be rendered here."
 	}
 	assumed := view.AssumedApps(o.others, "get -o wide")
 	r.Outcome = phrase.Join(" ", view.Coverage(run.Summary, result.Objects.FailedRenders), leftOut, assumed, o.known.Age(o.Env.Now()))

@@ -28,7 +28,7 @@ func (o *validateOptions) checkValuesRepo(ctx context.Context, in check.Input, t
 		return o.checkPlatform(ctx, in, tree, names)
 	}
 	if o.skipRender {
-		o.Warn("--skip-render: of the add-ons, only the Applications are checked")
+		o.Warn("--skip-render: only the Applications of add-ons are checked")
 		return o.checkPlatform(ctx, in, tree, names)
 	}
 	workTree, err := repotree.Open(o.ConfigDir()) // With --staged, tree is a copy of env/.

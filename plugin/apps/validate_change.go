@@ -45,7 +45,7 @@ func (o *validateOptions) checkStagedChange(ctx context.Context, dir string, nam
 	settings := view.SettingsToAccept(previewed, stopping)
 	for _, f := range stopping {
 		if f.Severity == finding.Warning {
-			f.Next = finding.JoinAdvice("; ", f.Next, finding.Prose("if the change is meant, add to .apl.yaml in it: "+settings))
+			f.Next = finding.JoinAdvice("; ", f.Next, finding.Prose("if this is intended, add to .apl.yaml in the same change: "+settings))
 		}
 		o.addAsError(checked, f)
 	}

@@ -44,6 +44,6 @@ func (o *validateOptions) readSettings(ctx context.Context, tree *repotree.Tree,
 	if !o.staged && strings.TrimSpace(changed) == layout.ConfigFile {
 		return settings, nil
 	}
-	o.Warn("%s: a change cannot exclude an app or lower a rule for its own check; commit that entry by itself first", layout.ConfigFile)
+	o.Warn("%s: new exclusions and lowered severities do not apply to the change that adds them; commit that entry separately first", layout.ConfigFile)
 	return strict, nil
 }

@@ -43,7 +43,7 @@ func (o *valuesOptions) refusal(edits *appedit.Edits) cli.Outcome {
 		did.Next = "" // The report says where the edit can go.
 	}
 	if edits.NeedsNewObjects {
-		did.Next = "to have the object created again, run the same command with --allow-immutable"
+		did.Next = "to recreate the object, run the same command with --allow-immutable"
 	}
 	return did
 }
@@ -70,7 +70,7 @@ func (o *valuesOptions) adviseOnTemplate(edits *appedit.Edits) {
 func (o *valuesOptions) stepToLowerFile(file string, edits *appedit.Edits) finding.Advice {
 	step := "to change " + file + " instead, for all apps that read it, "
 	if o.apply {
-		step += "take this edit back and "
+		step += "revert this edit and "
 	}
 	return finding.Prose(step) + o.runWithFile(file, edits)
 }
@@ -80,10 +80,10 @@ func (o *valuesOptions) stepsToNameFile(edits *appedit.Edits) (steps []finding.A
 	unplaced := group.Where(edits.Apps, func(a *appedit.EditResult) bool { return a.NoPlace != nil })
 	places := group.Where(edits.PlacesToName(), func(place argoapps.Place) bool { return place.File != o.argo.file })
 	if hasUsedFile := o.argo.file != "" && edits.Objects != nil && len(edits.Objects.Changed) > 0; hasUsedFile && len(places) > 0 {
-		return []finding.Advice{finding.Prose("--file names one file, so change the other objects in a run of their own, with --file " + places[0].File)}
+		return []finding.Advice{finding.Prose("--file names one file, so change the other objects in a separate command, with --file " + places[0].File)}
 	}
 	if len(places) == 0 && len(unplaced) > 0 && len(edits.Apps) > 1 {
-		return []finding.Advice{finding.Prose("edit " + unplaced[0].App + " apart from the other apps, since no one file takes all their edits")}
+		return []finding.Advice{finding.Prose("edit " + unplaced[0].App + " separately from the other apps, because their edits go to different files")}
 	}
 	if len(places) == 0 && len(unplaced) > 0 {
 		return stepsToEditByHand(unplaced[0].NoPlace.Places)

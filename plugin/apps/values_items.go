@@ -51,7 +51,7 @@ func parseItem(flag string, operation valuesedit.Operation, text string) (edit v
 	case flag == "remove" && !hasValue && len(key) > 0:
 		edit.Operation = valuesedit.Delete
 	case !hasValue || len(key) == 0:
-		return edit, fmt.Errorf("--%s takes PATH=VALUE, in which PATH is such as hosts or env[name=LEVEL].value", flag)
+		return edit, fmt.Errorf("--%s takes PATH=VALUE, with a PATH such as hosts or env[name=LEVEL].value", flag)
 	case strings.HasSuffix(flag, "-json"):
 		wrapped, err := values.DecodeObject("", []byte(`{"value":`+value+`}`))
 		if err != nil || !json.Valid([]byte(value)) { // The decoder's error could quote a part of the value.
@@ -113,7 +113,7 @@ func parseKeys(flag string, texts []string) (keys []values.Path, err error) {
 
 func insideList(flag string) string {
 	if flag == "unset" {
-		return "a list is removed whole, and --remove takes one item"
+		return "this flag removes the whole list, and --remove removes one item"
 	}
-	return "a list counts whole"
+	return "this flag applies to the whole list"
 }

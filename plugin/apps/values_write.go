@@ -79,7 +79,7 @@ func (o *valuesOptions) finishEdit(ctx context.Context, edits *appedit.Edits) er
 // effect to show.
 func (o *valuesOptions) editReport(edits *appedit.Edits) *report.Report {
 	if o.isFinishing && edits.Effect == nil && !edits.Refused() {
-		return &report.Report{Verdict: "OK: an earlier run has committed this edit.", Summary: o.caution}
+		return &report.Report{Verdict: "OK: an earlier run has already committed this edit.", Summary: o.caution}
 	}
 	r := o.View().Edits(edits)
 	r.Summary = phrase.Join(" ", o.caution, o.preface)
@@ -201,7 +201,7 @@ func (o *valuesOptions) writeEdit(ctx context.Context, edits *appedit.Edits, r *
 		edits.Pushed = written.Branch.Upstream.String()
 		ending.Undo = ""
 		if removesFields && !o.Has("wait") {
-			ending.Next = "unless apl-controller runs, make sure that what you removed leaves the cluster: " + move.HandOverCommand()
+			ending.Next = "unless apl-controller runs, make sure that the removed fields are deleted from the cluster: " + move.HandOverCommand()
 		}
 		if written.Files > 0 && edits.ChangesValues() {
 			ending.Undo = o.undoCommand(written.Pushed.Commit, edits)

@@ -51,7 +51,7 @@ func (c *Command) readApplicationsWith(ctx context.Context, filenames []string, 
 		err = fmt.Errorf("-f %s: it is empty; did the command that wrote it fail?", empty)
 	case len(apps) == 0 && hasMore():
 	case len(apps) == 0 && others > 0:
-		err = errors.New("the input of -f holds objects, and none is an Application (argoproj.io/v1alpha1)")
+		err = errors.New("the input of -f has objects, but no Application (argoproj.io/v1alpha1)")
 	case len(apps) == 0:
 		err = finding.Errorf("the input of -f holds no Application; use %s", finding.Command("kubectl get applications.argoproj.io -A -o yaml"))
 	default:

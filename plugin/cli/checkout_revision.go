@@ -93,7 +93,7 @@ func (c *chartCheckout) read(ctx context.Context, revision string, store *chart.
 		return ""
 	}
 	if found.problem != "" {
-		c.warn("%s; using its files as they are, so results may not hold for %s", found.problem, argocd.ShortRevision(revision))
+		c.warn("%s; using its files as they are, so results may be wrong for %s", found.problem, argocd.ShortRevision(revision))
 	}
 	return c.dir
 }

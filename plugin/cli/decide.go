@@ -123,7 +123,7 @@ func (c *Command) Stopped(d decision.Decision) Outcome {
 	cause := d.Causes[0]
 	ending := Outcome{Text: "Nothing was written.", Next: c.stepFor(cause)}
 	if d.Answer == decision.Ask {
-		ending.Text = "Nothing was written, because there is no terminal to ask."
+		ending.Text = "Nothing was written, because there is no terminal for a confirmation prompt."
 		ending.Next = finding.Prose("to write it anyway, run the same command with " + c.Consent(d))
 	}
 	if !c.HumanReadable() { // Nobody sees the report, which has the cause and the next step.
@@ -154,7 +154,7 @@ func (c *Command) stepFor(cause finding.Finding) finding.Advice {
 func (c *Command) Foretell(ending Outcome, d decision.Decision) Outcome {
 	switch d.Answer {
 	case decision.Ask:
-		ending.Text += " A write needs " + c.Consent(d) + ", or your answer at a terminal."
+		ending.Text += " A write needs " + c.Consent(d) + ", or your confirmation in a terminal."
 		if ending.Next == RunForReal {
 			ending.Next = finding.Prose("run the same command with " + c.Consent(d) + " in place of --dry-run")
 		}

@@ -49,7 +49,7 @@ func (c *Command) CommitOutcome(w move.Written) Outcome {
 	case move.Planned:
 		if w.Obstacle != nil {
 			for obstacle := range strings.SplitSeq(w.Obstacle.Error(), "\n") { // Joined errors take a line each.
-				c.Warn("a run would be refused: %s", obstacle)
+				c.Warn("a real run would be refused: %s", obstacle)
 			}
 		}
 		return Outcome{Text: "Dry run: nothing was written. " + count + " would change.", Next: RunForReal}

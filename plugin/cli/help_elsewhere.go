@@ -61,7 +61,7 @@ func flagElsewhere(cmd *cobra.Command, flag string) finding.Advice {
 
 // errBareDiff returns the error for a diff without --base or --against, outside a values repo.
 func (c *Command) errBareDiff(ctx context.Context) error {
-	const cause = "diff needs --base or --against here, because it compares only App Platform with a cluster"
+	const cause = "diff needs --base or --against here, because comparing with a cluster works only for App Platform"
 	apps := c.Cmd.Flags().Args()
 	diff := finding.Command("kubectl apl diff", apps...)
 	next := "see what your uncommitted changes do with " + diff.With("--base", "HEAD")
@@ -84,6 +84,6 @@ func InsteadOfRollback(apps []string) finding.Advice {
 	if len(apps) == 1 {
 		app = apps[0]
 	}
-	return "find the last good commit with " + finding.Command("kubectl apl history", app) + ", and go back to its images with " +
+	return "find the last good commit with " + finding.Command("kubectl apl history", app) + ", and roll back to its images with " +
 		finding.Command("kubectl apl set image", "--from", app+"@REV", "--app", app, "--write")
 }

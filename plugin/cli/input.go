@@ -57,7 +57,7 @@ func manifestFiles(flag, name string) ([]string, error) {
 	}
 	if recorded, err := recording.Read(name); recorded != nil || err != nil {
 		if err == nil && recorded.Installation != nil && recorded.Installation.OutsideGit {
-			err = fmt.Errorf("%s %s: it lacks the Applications that git has; record again without --outside-git", flag, name)
+			err = fmt.Errorf("%s %s: the recording omits the Applications that are in git; record again without --outside-git", flag, name)
 		}
 		return []string{filepath.Join(name, recording.ApplicationsFile)}, err
 	}

@@ -55,7 +55,7 @@ func (c *Command) checkPush(ctx context.Context) error {
 	case refusal == nil:
 		return nil
 	case c.Dry():
-		c.Warn("a run would be refused: %v", refusal)
+		c.Warn("a real run would be refused: %v", refusal)
 		return nil
 	}
 	return fmt.Errorf("nothing was written: %w", refusal)
@@ -75,6 +75,6 @@ func (c *Command) checkOutgoing(ctx context.Context) error {
 		return nil
 	}
 	const format = "--push would publish a secret: commit %.10s adds it at %s (%s); take it out of that commit, for example with %s, since a " +
-		"later commit leaves it in the history. If it is no secret, push that commit with git yourself"
+		"later commit leaves it in the history. If it is not a secret, push that commit with git yourself"
 	return RefusalError{finding.Errorf(format, leak.Commit, leak.Place, leak.Rule, c.Repo.Git("rebase", "--interactive", leak.Commit[:10]+"^"))}
 }

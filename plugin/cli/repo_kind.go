@@ -87,7 +87,7 @@ func (c *Command) RefuseInArgoRepo(ctx context.Context, feature string, instead 
 // ErrForPlatform returns the error for a feature that needs a values repo. The advice can be empty.
 func ErrForPlatform(feature string, instead finding.Advice) error {
 	const works = "get, values, why, set, patch, edit, apply, validate, render, history, undo, diff --base and diff --against work here"
-	return finding.Errorf("%s is for App Platform, and this is another Argo CD repository; %s", feature, cmp.Or(instead, works))
+	return finding.Errorf("%s is for App Platform, and this repository is not a values repo; %s", feature, cmp.Or(instead, works))
 }
 
 // explainMissingRepo says that a command is for App Platform, if it has failed for lack of a values repo in another Argo CD
@@ -128,7 +128,7 @@ func (c *Command) IsArgoRepo(ctx context.Context) bool {
 func (c *Command) RefuseArgoFlags(names ...string) error {
 	for _, name := range names {
 		if c.Cmd.Flags().Changed(name) {
-			return fmt.Errorf("--%s is not for a values repo of App Platform; leave it out", name)
+			return fmt.Errorf("--%s does not apply to a values repo of App Platform; leave it out", name)
 		}
 	}
 	return nil

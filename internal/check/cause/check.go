@@ -100,7 +100,7 @@ func (c Checker) Check(ctx context.Context, app App) (Result, error) {
 		// Helm can have installed such an object, and Argo CD does not send one that is in sync.
 		if p := &result.Problems[i]; p.Code == apitypes.TooLongToApply {
 			p.Type = dryrun.Conditional
-			p.Condition = "unless the cluster has it as it is"
+			p.Condition = "unless the live object already matches"
 		}
 	}
 	return result, err

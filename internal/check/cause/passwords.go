@@ -32,7 +32,7 @@ func (r Result) AcceptRemoved(passwords []manifest.ID, detector *secret.Detector
 	for _, id := range passwords {
 		notices = append(notices, finding.Finding{
 			Rule: RulePasswordRemoved, Severity: finding.Warning,
-			Message: "the platform removes ExternalSecret " + maskedName(r.masker(detector), id.Name) + "; its generated Secret goes with it, and git has no copy",
+			Message: "the platform removes ExternalSecret " + maskedName(r.masker(detector), id.Name) + "; its generated Secret is deleted too, and git has no copy",
 		})
 	}
 	return r, notices

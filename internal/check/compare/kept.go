@@ -37,6 +37,6 @@ func (o *objectComparer) reportKept(r *appReader, object *Object) {
 		return
 	}
 	managers := strings.Join(object.kept.Managers(), " and ")
-	message := object.ID.String() + ": git lacks " + phrase.List(fields, maxProblems) + ", but a sync leaves what the field manager " + managers + " owns"
+	message := object.ID.String() + ": git lacks " + phrase.List(fields, maxProblems) + ", but a sync keeps the fields that the field manager " + managers + " owns"
 	r.add(finding.Finding{Rule: ruleKept, Severity: finding.Warning, Message: o.masker().Name(message), Next: object.kept.Command().Map(o.masker().Name)})
 }

@@ -29,8 +29,8 @@ func TestParse(t *testing.T) {
 		"version: 1\nfolow: {}\n":                                       `:2:1: `,
 		"version: 1\nfollow:\n  a: {add: walnut}\n":                     ":3:7: ",
 		"version: 1\nfollow:\n  a[0]: {set: 1}\n":                       ":3:3: expected a path without an index",
-		"version: 1\nfollow:\n  a: {set: 1, add: [b]}\n":                "keys of two",
-		"version: 1\nfollow:\n  a: {remove: [{index: 0, was: b}]}":      "beyond the end of had",
+		"version: 1\nfollow:\n  a: {set: 1, add: [b]}\n":                "mixes keys",
+		"version: 1\nfollow:\n  a: {remove: [{index: 0, was: b}]}":      "out of range for the list had",
 		"version: 1\nfollow:\n  a: {order: [new]}\n":                    "more new items",
 		"version: 1\nfollow: {a: {}}\nkeep: {a: 'sha256:000000000000'}": ":3:8: only a whole key",
 	} {

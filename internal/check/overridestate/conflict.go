@@ -20,11 +20,11 @@ func (j *judge) answers(key values.Path, m Merged) finding.Advice {
 	case m.Has(treediff.Dropped):
 		return j.command("--keep", key) + " to keep the last value, or --unset for the chart's default"
 	case m.Has(treediff.Undone):
-		return j.command("--follow", key) + " to take the platform's change; if yours is meant, make it with --set, --append or --remove"
+		return j.command("--follow", key) + " to accept the platform's change; to keep your own change, redo it with --set, --append or --remove"
 	case !isDecidable:
 		return edit + " to merge both by hand"
 	case !treediff.AreDecidable(m.Conflicts):
-		return j.command("--follow", key) + " to merge both and prefer your words, or " + edit
+		return j.command("--follow", key) + " to merge both and prefer your text, or " + edit
 	}
 	return j.command("--follow", key) + " to prefer your edits, or --keep to stop following"
 }

@@ -109,7 +109,7 @@ func (j *judge) describeChanges(leaf values.Leaf, before, after any) string {
 		texts = append(texts, describeChange(shown, c, masker))
 	}
 	if len(texts) == 0 {
-		return "changes what may be a secret"
+		return "changes a value that may be a secret"
 	}
 	return joinFirst(texts)
 }
@@ -157,7 +157,7 @@ func firstChangedLine(before, after string) string {
 	}
 	for line := range strings.Lines(after) {
 		if !old[line] {
-			return ", first with the line " + phrase.Value(strings.TrimSpace(line))
+			return ", starting with the line " + phrase.Value(strings.TrimSpace(line))
 		}
 	}
 	return ""

@@ -135,7 +135,7 @@ func decodeEdit(r record) (e treediff.Edit, err error) {
 	mixesField := isField && (isList || isText)
 	switch {
 	case mixesField, isList && isText:
-		return e, errors.New("an edit changes a field, a list or a text, but this one has keys of two of them")
+		return e, errors.New("the edit mixes keys for different kinds of edit (field, list, text)")
 	case isList:
 		e.Items, err = decodeItems(r)
 	case isText:
@@ -153,7 +153,7 @@ func decodeItems(r record) (*treediff.Items, error) {
 	for _, item := range slices.Concat(r.records("change"), r.records("remove")) {
 		change := treediff.ItemChange{Index: index(item["index"]), Value: treediff.FieldOf(item, "set"), Was: item["was"]}
 		if !isInHad(change.Index) {
-			return nil, errors.New("an index of remove or change is beyond the end of had")
+			return nil, errors.New("an index in remove or change is out of range for the list had")
 		}
 		items.Change = append(items.Change, change)
 	}
@@ -165,13 +165,13 @@ func decodeItems(r record) (*treediff.Items, error) {
 			continue
 		}
 		if !isInHad(index(entry)) || listed[index(entry)] {
-			return nil, errors.New("an index of order is repeated, or beyond the end of had")
+			return nil, errors.New("an index in order is repeated, or out of range for the list had")
 		}
 		listed[index(entry)] = true
 		items.Order = append(items.Order, index(entry))
 	}
 	if added > len(items.Add) {
-		return nil, errors.New("order has more new items than add")
+		return nil, errors.New("the list order has more new items than the list add")
 	}
 	return items, nil
 }

@@ -23,11 +23,11 @@ func (k IdleKey) Explain(detector *secret.Detector) (why, next string) {
 	cause := ShownKey(detector, k.Cause)
 	switch {
 	case k.Cause == nil:
-		return "it reaches no object now", "look for a switch near it in the chart's values.yaml"
+		return "it currently affects no object", "look for a related key, such as enabled, in the chart's values.yaml"
 	case k.IsGlobal:
-		return "it reaches no object, because " + cause.String() + " wins", "set " + cause.String() + " instead"
+		return "it affects no object, because " + cause.String() + " overrides it", "set " + cause.String() + " instead"
 	}
-	return "it reaches no object while " + cause.String() + " is " + phrase.JSON(k.IsOn),
+	return "it affects no object while " + cause.String() + " is " + phrase.JSON(k.IsOn),
 		"also set " + finding.ShellQuote(cause.Name()+"="+phrase.JSON(!k.IsOn))
 }
 
@@ -47,6 +47,6 @@ func (j *judge) markIdle(all []Override) {
 		o.State = Idle
 		o.Severity = finding.Info
 		o.Why, _ = idle.Explain(j.detector)
-		o.Next = j.command("--unset", j.shownKey(o.Leaf)) + ", unless it is meant for later"
+		o.Next = j.command("--unset", j.shownKey(o.Leaf)) + ", unless you need it later"
 	}
 }

@@ -90,17 +90,17 @@ func (j *judge) overDefault(leaf values.Leaf, defaults map[string]any) Override 
 		if image == "" {
 			return Override{State: Following}
 		}
-		o.Why = "the override lacks the chart's default image at the mirror, which is " + j.detector.Mask(image)
+		o.Why = "the override does not contain the mirror of the chart's default image, " + j.detector.Mask(image)
 		o.Next = "put that image into the override, or stop following: " + j.command("--keep", shown)
 		return o
 	}
 	switch image, isImage := j.defaultAtMirrors(leaf.Path, defaults); {
 	case !isImage:
-		o.Why = "the override no longer follows, because the chart has no default image for this key"
+		o.Why = "the override no longer follows the chart, because the chart has no default image for this key"
 		o.Next = j.command("--keep", shown) + ", or --unset"
 	case leaf.Value != image:
 		image = j.detector.Mask(image)
-		o.Why = "the override is not the chart's default image at the mirror, which is " + image
+		o.Why = "the override differs from the mirror of the chart's default image, " + image
 		o.Next = j.commandWith("--set "+finding.ShellQuote(shown.String()+"="+image)) + ", or --keep to stop following"
 	default:
 		return Override{State: Following}

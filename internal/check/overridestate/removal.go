@@ -194,7 +194,7 @@ func (j *judge) removal(key values.Path) Override {
 	case j.Chart != nil && !isUnset(values.At(j.Chart.Without(), key)): // Without gives the values without the overrides.
 		o.Why = "the key is not removed, because the chart now has a default for it"
 	case treediff.IsAbsent(values.At(valuefile.Computed(j.Managed), key)):
-		return Override{State: Redundant, Why: "the platform does not set the removed key today", Next: j.command("--unset", shown)}
+		return Override{State: Redundant, Why: "the platform does not currently set the removed key", Next: j.command("--unset", shown)}
 	default:
 		return j.unlessChartIsMissing(Override{State: OK})
 	}

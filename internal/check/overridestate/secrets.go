@@ -28,7 +28,7 @@ func (a App) Secrets(detector *secret.Detector) (findings []finding.Finding) {
 		for _, edit := range a.Choices.follow[key.String()] {
 			path := pathBelow(key, edit.Path)
 			for _, hit := range a.ownSecrets(detector, path, edit) {
-				report(hit, a.Choices.line(path), "find the edits again with "+a.command("--follow", detector.MaskPath(key)))
+				report(hit, a.Choices.line(path), "record the edits again with "+a.command("--follow", detector.MaskPath(key)))
 			}
 		}
 	}

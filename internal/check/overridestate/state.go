@@ -157,10 +157,10 @@ func (j *judge) state(ctx context.Context, leaf values.Leaf) Override {
 	managed := values.At(j.Managed.Values, key)
 	keptDigest, isKept := j.Choices.keep[key.String()]
 	if keptDigest == digestOf(managed) { // The managed value has not changed since the user ran --keep.
-		return j.unlessChartIsMissing(Override{State: OK, Why: "it is kept whole"})
+		return j.unlessChartIsMissing(Override{State: OK, Why: "it replaces the whole value, as chosen with --keep"})
 	}
 	if file := rawvalues.FileOf(j.raw, key); file != "" && same(managed, leaf.Value) {
-		const next = "to take it back, first remove the raw value in the console"
+		const next = "to remove it, first remove the raw value in the console"
 		return j.unlessChartIsMissing(Override{State: OK, Why: "it is a copy of the console's raw value in " + file, Next: next})
 	}
 	if redundant, isRedundant := j.redundant(leaf); isRedundant && !isKept {
@@ -197,7 +197,7 @@ func (j *judge) unlessChartIsMissing(o Override) Override {
 func (j *judge) withoutHistory(leaf values.Leaf) Override {
 	o := Override{
 		State: Unknown,
-		Why:   "it may hide a change of the platform: " + ErrNoHistory.Error(),
+		Why:   "it may be overriding a platform change: " + ErrNoHistory.Error(),
 		Next:  "use a clone with the whole history: " + finding.Command("git fetch --unshallow"),
 	}
 	if j.isListOrTextOverManaged(leaf) {
@@ -257,14 +257,14 @@ func (j *judge) followed(ctx context.Context, leaf values.Leaf) Override {
 	o := Override{State: Conflict, Severity: finding.Warning}
 	switch {
 	case len(m.Conflicts) > 0:
-		o.Why = "the override keeps its own value where it is in conflict: " + j.describeConflicts(leaf, m)
+		o.Why = "the override conflicts with a platform change, and keeps its own value: " + j.describeConflicts(leaf, m)
 		o.Next = j.answers(shown, m)
 	case err != nil:
 		o = j.withoutHistory(leaf)
 		o.Severity = finding.Warning
-		o.Why = "it does not follow: it differs from its recorded edits, and " + err.Error()
+		o.Why = "it no longer follows the platform: it differs from its recorded edits, and " + err.Error()
 	case !same(m.Value, leaf.Value):
-		o.Why = "its edits are not made on today's managed value: a check has refused the result, or reconcile has not run"
+		o.Why = "its edits are not applied to the current managed value: the result failed a check, or reconcile has not run"
 		o.Next = j.command("--follow", shown) + ", or --keep to stop following"
 	default:
 		return Override{State: Following}
@@ -277,10 +277,10 @@ func (j *judge) followed(ctx context.Context, leaf values.Leaf) Override {
 func (j *judge) stale(leaf values.Leaf, who string, before, after any) Override {
 	shown := j.shownKey(leaf)
 	o := Override{State: Stale, Severity: finding.Info, Next: j.command("--keep", shown) + ", or --unset"}
-	o.Why = "the override hides that " + who + " " + j.describeChanges(leaf, before, after)
+	o.Why = "the override keeps this change from taking effect: " + who + " " + j.describeChanges(leaf, before, after)
 	if IsMergeable(leaf.Value) {
 		o.Severity = finding.Warning
-		o.Next = j.command("--follow", shown) + ", or --keep if the whole value is meant"
+		o.Next = j.command("--follow", shown) + ", or --keep to keep your value as it is"
 	}
 	return o
 }

@@ -77,8 +77,8 @@ func (s *syncing) autoscaledReplicas(e Edit) []Note {
 	if !isAutoscaled {
 		return nil
 	}
-	message := fmt.Sprintf("the %s %s sets its replicas, so %d will not last", autoscaler.ID.Kind, autoscaler.ID.Name, *is)
-	return []Note{e.note(RuleAutoscaled, finding.Warning, message, "change the bounds of the autoscaler instead")}
+	message := fmt.Sprintf("the %s %s sets its replicas, so the value %d will be overwritten", autoscaler.ID.Kind, autoscaler.ID.Name, *is)
+	return []Note{e.note(RuleAutoscaled, finding.Warning, message, "change the minimum and maximum of the autoscaler instead")}
 }
 
 // autoscalerOf returns the autoscaler that sets the replicas of a workload on one side, and reports whether the app has one.
@@ -96,7 +96,7 @@ func staleDigests(e Edit) (notes []Note) {
 	for _, c := range ChangedImages(e.Before.Tree, e.After.Tree) {
 		hasNewTag := c.Before.Tag != "" && c.After.Tag != "" && c.Before.Tag != c.After.Tag
 		if hasNewTag && c.After.Digest != "" && c.Before.Digest == c.After.Digest {
-			message := fmt.Sprintf("%s has the digest of %s, and a node pulls by the digest", c.After.Name+":"+c.After.Tag, c.Before.Tag)
+			message := fmt.Sprintf("%s still has the digest of %s, and the digest takes precedence over the tag", c.After.Name+":"+c.After.Tag, c.Before.Tag)
 			notes = append(notes, e.note(RuleStaleDigest, finding.Warning, message, "change the digest too, or remove it"))
 		}
 	}

@@ -84,7 +84,7 @@ func (s *Assessment) AddRisk(o manifest.Object, r Risk) {
 func (s *Assessment) AwaitLosses(condition string) {
 	for i, o := range s.Objects {
 		if o.Recreated && !slices.ContainsFunc(o.Risks, Risk.isLoss) {
-			s.Objects[i].Risks = append(o.Risks, newRisk(Prune, "it is created again", ""))
+			s.Objects[i].Risks = append(o.Risks, newRisk(Prune, "it is recreated", ""))
 		}
 		for at, r := range s.Objects[i].Risks {
 			if r.isLoss() {

@@ -44,7 +44,7 @@ func TestObjects(t *testing.T) {
 	const (
 		repeated  = "ConfigMap settings: the app renders it more than once, and Argo CD applies only the last copy"
 		byHand    = "at the next sync with pruning"
-		byDefault = "Endpoints db: Argo CD does not apply it: resource.exclusions of argocd-cm has this kind by default"
+		byDefault = "Endpoints db: Argo CD does not apply it: resource.exclusions in argocd-cm lists this kind by default"
 	)
 	for name, c := range map[string]changeCase{
 		"nothing changes":              {before: documents{configMap}, after: documents{configMap}},
@@ -56,7 +56,7 @@ func TestObjects(t *testing.T) {
 		},
 		"or another cluster": {
 			before: documents{configMap}, after: documents{configMap}, specAfter: "destination: {name: edge}", adjust: func(c *Change) { c.MovesCluster = true },
-			want: []string{"removed shop/settings; kept: the Application leaves its cluster", "added shop/settings"},
+			want: []string{"removed shop/settings; kept: the Application moves to another cluster", "added shop/settings"},
 		},
 
 		"a claim is pruned": {before: documents{configMap, validClaim}, after: documents{configMap}, want: []string{"removed shop/data; data-loss", "lost data"}},

@@ -42,7 +42,7 @@ func (s *syncing) awaitConfirmation(objects []Object) {
 		if at := slices.IndexFunc(o.Risks, Risk.isLoss); at >= 0 {
 			o.Risks[at].Condition = cmp.Or(o.Risks[at].Condition, condition)
 		} else {
-			o.Risks = append(o.Risks, newRisk(Prune, "it is created again", condition))
+			o.Risks = append(o.Risks, newRisk(Prune, "it is recreated", condition))
 		}
 	}
 }

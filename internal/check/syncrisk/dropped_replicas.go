@@ -33,27 +33,27 @@ func (s *syncing) resetReplicas(e Edit) []Note {
 	}
 	const (
 		removal  = "the sync removes spec.replicas, so "
-		handOver = "hand the field over in an earlier commit: list /spec/replicas under ignoreDifferences of the Application, " +
+		handOver = "in a separate, earlier commit, list /spec/replicas under ignoreDifferences of the Application, " +
 			"and add the sync option RespectIgnoreDifferences=true"
 	)
 	autoscaler, isAutoscaled := s.autoscalerOf(s.After, e.ID, e.After)
 	if !isAutoscaled {
-		message := fmt.Sprintf(removal+"it goes from %d pods to 1", pods)
-		return []Note{e.note(RuleReplicasReset, finding.Info, message, "if an autoscaler of another app is to take over, "+handOver)}
+		message := fmt.Sprintf(removal+"the workload scales from %d pods to 1", pods)
+		return []Note{e.note(RuleReplicasReset, finding.Info, message, "if an autoscaler in another app should manage the replicas: "+handOver)}
 	}
 	until := fmt.Sprintf(" until the %s %s scales it up", autoscaler.ID.Kind, autoscaler.ID.Name)
 	earlier, wasAutoscaled := s.autoscalerOf(s.Before, e.ID, e.Before)
 	if !wasAutoscaled {
-		message := fmt.Sprintf(removal+"it falls from %d pods to 1", pods)
+		message := fmt.Sprintf(removal+"the workload scales from %d pods to 1", pods)
 		return []Note{e.note(RuleReplicasReset, finding.Warning, message+until, handOver)}
 	}
 	// An autoscaler that has scaled the workload owns the field, and a server-side apply then leaves it alone.
 	mayOwnField := s.changeOf(e).options.ServerSide(e.After.Tree)
 	mayHaveOnePod := leastPods(workload.ScaleOf(e.Before, []manifest.Object{earlier})) <= 1
 	if mayOwnField || mayHaveOnePod {
-		return []Note{e.note(RuleReplicasReset, finding.Info, removal+"it may fall to 1 pod"+until, handOver)}
+		return []Note{e.note(RuleReplicasReset, finding.Info, removal+"the workload may scale to 1 pod"+until, handOver)}
 	}
-	return []Note{e.note(RuleReplicasReset, finding.Warning, removal+"it falls to 1 pod"+until, handOver)}
+	return []Note{e.note(RuleReplicasReset, finding.Warning, removal+"the workload scales to 1 pod"+until, handOver)}
 }
 
 // keepsLiveReplicas reports whether a sync sends the number of replicas that the workload has in the cluster.

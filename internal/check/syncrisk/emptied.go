@@ -41,7 +41,7 @@ func (s *syncing) newEmptyValues(e Edit) []Note {
 		}
 		leavesToAutoscaler := field.at.String() == "spec.replicas"
 		if !leavesToAutoscaler && slices.ContainsFunc(s.lostValues(), isCause) {
-			note := e.note(RuleEmptied, finding.Warning, "a template writes an empty value for a key that the change takes away", "give the key another value")
+			note := e.note(RuleEmptied, finding.Warning, "a template writes an empty value for a key that the change removes", "give the key another value")
 			note.At = field.at
 			return []Note{note}
 		}

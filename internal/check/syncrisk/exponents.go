@@ -29,7 +29,7 @@ func (s *syncing) newExponents(e Edit) []Note {
 		isNew := strings.Count(after, printed) > strings.Count(before, printed)
 		isValue := func(release helmtemplate.Input) bool { return hasNumber(release.Values, printed) }
 		if isNew && slices.ContainsFunc(s.After.Releases, isValue) {
-			const message = "a template prints a number of the values with an exponent, as in 1e+06"
+			const message = "a template prints a number from the values in scientific notation, as in 1e+06"
 			return []Note{e.note(RuleExponent, finding.Warning, message, "write the number as a string, in quotes or with --set-string")}
 		}
 	}

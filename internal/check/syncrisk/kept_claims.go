@@ -24,8 +24,8 @@ func keptClaims(before, after manifest.Object) (problems []dryrun.Problem) {
 		i := slices.IndexFunc(volumes, func(v workload.Volume) bool { return v.Name == old.Name })
 		if i < 0 {
 			problems = append(problems, dryrun.Problem{
-				Type: dryrun.Suspect, At: old.At[:2], Message: "the new pods do not get the existing claims, so they start without their data",
-				Next: "keep the template of the claims and its name, or copy the data",
+				Type: dryrun.Suspect, At: old.At[:2], Message: "the new pods do not get the existing PVCs, so they start without their data",
+				Next: "keep the volume claim template and its name, or copy the data",
 			})
 			continue
 		}
@@ -43,12 +43,12 @@ func keptSize(before, after manifest.Object, old, now workload.Volume) []dryrun.
 	if now.Grows || !isResized {
 		return nil
 	}
-	problem := dryrun.Problem{Type: dryrun.Suspect, At: now.Size, Message: "the existing claims keep their size, since the operator does not resize them"}
-	problem.Next = "grow each claim by hand, which needs a StorageClass with allowVolumeExpansion"
+	problem := dryrun.Problem{Type: dryrun.Suspect, At: now.Size, Message: "the existing PVCs keep their size, since the operator does not resize them"}
+	problem.Next = "expand each PVC by hand, which needs a StorageClass with allowVolumeExpansion"
 	claims := old.Claims(before)
 	switch {
 	case size.Cmp(oldSize) < 0:
-		problem.Next = "a claim cannot shrink, so only new claims get this size"
+		problem.Next = "a PVC cannot shrink, so only new PVCs get this size"
 	case claims != nil:
 		problem.Next += ": " + patchClaimsCommand(after.ID.Namespace, claims, size.String())
 	}
@@ -63,8 +63,8 @@ func keptClass(before, after manifest.Object, old, now workload.Volume) []dryrun
 		return nil
 	}
 	return []dryrun.Problem{{
-		Type: dryrun.Suspect, At: now.Class, Message: "the existing claims keep their StorageClass",
-		Next: "only new claims get this one; back up the data before you replace a claim",
+		Type: dryrun.Suspect, At: now.Class, Message: "the existing PVCs keep their StorageClass",
+		Next: "only new PVCs get this StorageClass; back up the data before you replace a PVC",
 	}}
 }
 

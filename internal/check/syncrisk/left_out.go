@@ -78,7 +78,7 @@ func (s *syncing) exclusionOf(id manifest.ID) string {
 	isTaken := func(f resourcefilter.Filter) bool { return !f.Excludes(id.Group, id.Kind, server) }
 	switch {
 	case len(filters) == 0 && !isTaken(resourcefilter.Default()):
-		return "resource.exclusions of argocd-cm has this kind by default"
+		return "resource.exclusions in argocd-cm lists this kind by default"
 	case len(filters) == 0, slices.ContainsFunc(filters, isTaken):
 		return ""
 	}

@@ -35,7 +35,7 @@ func (s *syncing) newPrintedMaps(e Edit) []Note {
 	if !slices.ContainsFunc(goMap.FindAllStringSubmatch(after, -1), isFromValues) {
 		return nil
 	}
-	const message = "a template expects a plain value, and prints a map of the values as map[...]"
+	const message = "a template expects a plain value, but gets a map, which it prints as map[...]"
 	return []Note{e.note(RuleGoMap, finding.Warning, message, `set a plain value; if a key has dots, quote it in a file, or write each dot as \. in --set`)}
 }
 

@@ -58,7 +58,7 @@ func (p *Pruning) FateOf(tree object) Fate {
 	case tree["kind"] == dryrun.DefinitionKind:
 		return Fate{Kept: KeptDefinition}
 	case p.change.MovesCluster:
-		return Fate{Kept: "the Application leaves its cluster"}
+		return Fate{Kept: "the Application moves to another cluster"}
 	case syncrules.HasOption(tree, neverPrune):
 		return Fate{Kept: "it has " + neverPrune}
 	case isProtectedBy(p.after) && p.before.Prunes && !isProtectedBy(p.before):
@@ -74,7 +74,7 @@ func (p *Pruning) FateOf(tree object) Fate {
 	case p.Confirmation(syncrules.ConfirmPrune) != "":
 		return Fate{Kept: p.Confirmation(syncrules.ConfirmPrune), Condition: "once the pruning is confirmed"}
 	case p.change.MayMoveCluster:
-		return Fate{Condition: "if the old and the new destination are one cluster"}
+		return Fate{Condition: "if the old and the new destination are the same cluster"}
 	}
 	return Fate{Condition: p.change.AwaitedSync}
 }

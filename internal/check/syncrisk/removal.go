@@ -74,13 +74,13 @@ func deletionRisk(id manifest.ID, tree object) Risk {
 	isVolume := id.Kind == "PersistentVolume" && id.Group == ""
 	switch {
 	case hasClaims(id, tree) && retention(tree, "whenDeleted") == "Delete":
-		return Risk{Kind: DataLoss, Detail: "its claims go with it (whenDeleted: Delete)"}
+		return Risk{Kind: DataLoss, Detail: "its PVCs are deleted too (whenDeleted: Delete)"}
 	case hasClaims(id, tree):
-		return Risk{Kind: Prune, Detail: "its claims stay, but a StatefulSet with another name does not get them"}
+		return Risk{Kind: Prune, Detail: "its PVCs stay, but a StatefulSet with a different name does not use them"}
 	case isVolume && cmp.Or(kubefields.NestedString(tree, "spec", "persistentVolumeReclaimPolicy"), "Retain") == "Retain":
 		return Risk{Kind: Prune, Detail: "its storage stays"}
 	case artifact.GeneratesSecret(tree):
-		return Risk{Kind: DataLoss, Detail: "its generated Secret goes with it, and git has no copy"}
+		return Risk{Kind: DataLoss, Detail: "its generated Secret is deleted too, and git has no copy"}
 	case id.Group != argoGroup && dryrun.HoldsData(id):
 		return Risk{Kind: DataLoss}
 	}

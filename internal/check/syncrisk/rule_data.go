@@ -26,9 +26,9 @@ func lostData(c change) []Risk {
 		return []Risk{newRisk(DataLoss, phrase.Join("; ", c.recreatedFor, deletion.Detail), condition)}
 	case dropsClaims(c):
 		if c.answer.Refused() && !isRecreated {
-			condition = phrase.Join(", ", condition, "once the API server takes it")
+			condition = phrase.Join(", ", condition, "once the API server accepts it")
 		}
-		return []Risk{newRisk(DataLoss, "the claims of the pods that go (whenScaled: Delete)", condition)}
+		return []Risk{newRisk(DataLoss, "the PVCs of the removed pods (whenScaled: Delete)", condition)}
 	case isRecreated && condition != "":
 		return []Risk{newRisk(Prune, c.recreatedFor, condition)}
 	}

@@ -36,8 +36,8 @@ func olderDatabase(c change) []Risk {
 		if !db.isDowngrade(was.version, is.version) || getsNewVolume {
 			continue
 		}
-		risk := newRisk(OlderDatabase, fmt.Sprintf("%s goes from %s back to %s", db.name, was.version, is.version), "")
-		risk.Next = finding.Prose(fmt.Sprintf("if %s has never started on this data, going back is the repair; otherwise restore a backup", was.version))
+		risk := newRisk(OlderDatabase, fmt.Sprintf("%s is downgraded from %s to %s", db.name, was.version, is.version), "")
+		risk.Next = finding.Prose(fmt.Sprintf("if %s has never started on this data, the downgrade is safe; otherwise restore a backup", was.version))
 		return []Risk{risk}
 	}
 	return nil
@@ -60,7 +60,7 @@ func newerDatabase(c change) []Risk {
 		if !isUpgrade || !is.startsOnDataOf(was) {
 			continue
 		}
-		risk := newRisk(NewerDatabase, fmt.Sprintf("%s goes from %s to %s on the same volume", db.name, was.version, is.version), "")
+		risk := newRisk(NewerDatabase, fmt.Sprintf("%s is upgraded from %s to %s on the same volume", db.name, was.version, is.version), "")
 		risk.Reason = fmt.Sprintf("%s does not start on the data of %s", is.version, was.version)
 		risk.Next = "restore a dump on a new volume, or run pg_upgrade first"
 		return []Risk{risk}

@@ -13,8 +13,8 @@ func TestDatabaseVersions(t *testing.T) {
 			"containers: [{name: db, image: 'IMAGE', args: [], env: [], volumeMounts: [{name: data, mountPath: /data}]}], volumes: [" + onClaim + "]}}}}"
 		cluster = "{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db}, spec: {imageName: 'IMAGE'}}"
 		catalog = "{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db}, spec: {imageCatalogRef: {major: IMAGE}}}"
-		forward = "PostgreSQL goes from 17 to 18 on the same volume"
-		back    = "PostgreSQL goes from 18 back to 17"
+		forward = "PostgreSQL is upgraded from 17 to 18 on the same volume"
+		back    = "PostgreSQL is downgraded from 18 to 17"
 	)
 	with := func(edits ...string) string { return strings.NewReplacer(edits...).Replace(server) }
 	const inMemory = "{name: data, emptyDir: {}}"
@@ -33,23 +33,23 @@ func TestDatabaseVersions(t *testing.T) {
 		"pgvector":                 {object: server, images: edits{"pgvector/pgvector:pg18", "pgvector/pgvector:0.8.0-pg17-trixie"}, want: back},
 		"TimescaleDB":              {object: server, images: edits{"timescale/timescaledb:2.23.0-pg18", "timescale/timescaledb:2.24.0-pg17"}, want: back},
 		"the version of pgvector":  {object: server, images: edits{"ankane/pgvector:v1.0.0", "ankane/pgvector:v0.5.1"}},
-		"two numbers":              {object: server, images: edits{"mirror/mysql:8.4.2", "mysql:8.0.39"}, want: "MySQL goes from 8.4 back to 8.0"},
+		"two numbers":              {object: server, images: edits{"mirror/mysql:8.4.2", "mysql:8.0.39"}, want: "MySQL is downgraded from 8.4 to 8.0"},
 		"a tag that moves":         {object: server, images: edits{"mysql:8.4", "mysql:8"}},
-		"a series of MongoDB":      {object: server, images: edits{"mongo:4.4.29", "mongo:4.2.24"}, want: "MongoDB goes from 4.4 back to 4.2"},
-		"a patch of Elasticsearch": {object: server, images: edits{"elasticsearch:8.19.4", "elasticsearch:8.19.3"}, want: "Elasticsearch goes from 8.19.4 back to 8.19.3"},
-		"OpenSearch":               {object: server, images: edits{"opensearch:2.9.0", "opensearch:2.8.0"}, want: "OpenSearch goes from 2.9.0 back to 2.8.0"},
-		"another format of Redis":  {object: server, images: edits{"redis:7.4.5", "redis:7.2.10"}, want: "Redis goes from 7.4 back to 7.2"},
+		"a series of MongoDB":      {object: server, images: edits{"mongo:4.4.29", "mongo:4.2.24"}, want: "MongoDB is downgraded from 4.4 to 4.2"},
+		"a patch of Elasticsearch": {object: server, images: edits{"elasticsearch:8.19.4", "elasticsearch:8.19.3"}, want: "Elasticsearch is downgraded from 8.19.4 to 8.19.3"},
+		"OpenSearch":               {object: server, images: edits{"opensearch:2.9.0", "opensearch:2.8.0"}, want: "OpenSearch is downgraded from 2.9.0 to 2.8.0"},
+		"another format of Redis":  {object: server, images: edits{"redis:7.4.5", "redis:7.2.10"}, want: "Redis is downgraded from 7.4 to 7.2"},
 		"the same format of Redis": {object: server, images: edits{"redis:8.2.1", "redis:8.0.3"}},
-		"out of that format":       {object: server, images: edits{"redis:8.6.1", "redis:8.4.0"}, want: "Redis goes from 8.6 back to 8.4"},
+		"out of that format":       {object: server, images: edits{"redis:8.6.1", "redis:8.4.0"}, want: "Redis is downgraded from 8.6 to 8.4"},
 		"Valkey 8":                 {object: server, images: edits{"valkey:8.1", "valkey:7.2"}},
-		"Valkey 9":                 {object: server, images: edits{"valkey:9.0", "valkey:8.1"}, want: "Valkey goes from 9 back to 8"},
+		"Valkey 9":                 {object: server, images: edits{"valkey:9.0", "valkey:8.1"}, want: "Valkey is downgraded from 9 to 8"},
 		"a commit":                 {object: server, images: edits{"postgres:9f3a2c1", "postgres:1b7d4e0"}},
 		"an exporter":              {object: server, images: edits{"postgres-exporter:2.0", "postgres-exporter:1.0"}},
 		"an init container":        {object: with("initContainers", "containers", "containers", "initContainers"), images: edits{"postgres:18", "postgres:17"}},
 		"no lasting data":          {object: with(onClaim, inMemory, "Deployment", "StatefulSet"), images: edits{"redis:8", "redis:7"}},
 		"replicas that share data": {
 			object: with(onClaim, inMemory, "Deployment", "StatefulSet", "replicas: 1", "replicas: 3"), images: edits{"redis:8", "redis:7"},
-			want: "Redis goes from 8 back to 7",
+			want: "Redis is downgraded from 8 to 7",
 		},
 		"an operator's own image":  {object: cluster, images: edits{"team/db:18.1", "team/db:17.6"}, want: back},
 		"an operator's own number": {object: catalog, images: edits{"18", "17"}, want: back},

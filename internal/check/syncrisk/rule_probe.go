@@ -21,7 +21,7 @@ func brokenProbes(c change) (risks []Risk) {
 		}
 		risks = append(risks, Risk{
 			Kind: BrokenReference, Paths: []values.Path{probe.At},
-			Reason: "the container " + probe.Container + " has no port " + probe.Port + " for its " + probe.Kind + ", so no new pod gets ready",
+			Reason: "the container " + probe.Container + " has no port " + probe.Port + " for its " + probe.Kind + ", so new pods never become ready",
 			Next:   finding.Prose("give the probe the name or the number of one of that container's ports"),
 		})
 	}

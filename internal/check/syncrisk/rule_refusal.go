@@ -13,7 +13,7 @@ func RefusalRisks(answer dryrun.Answer) []Risk {
 	immutable := risksByReason(Immutable, answer.Immutable)
 	if answer.Corrects {
 		for i := range immutable {
-			immutable[i].await("if it exists, though it is invalid in the base")
+			immutable[i].await("if it exists in the cluster, although it is invalid in the base")
 		}
 	}
 	risks := append(risksByReason(Refused, answer.Invalid), immutable...)

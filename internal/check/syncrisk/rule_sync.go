@@ -50,7 +50,7 @@ func (s *syncing) syncNotes(assessed Assessment) (notes []Note) {
 		message := "Argo CD can miss the change, because no changed file is in the app's annotation " + argocd.RefreshPaths
 		add(RuleNoSync, message, finding.Prose("add the path there, or after the push run argocd app get "+syncName(app)+" --hard-refresh && "+sync))
 	case changesOnlyHooks(assessed.Objects):
-		add(RuleNoSync, "only hooks change, and those run with the next sync", finding.Prose("to run them now, push and run "+sync))
+		add(RuleNoSync, "only hooks change, and hooks run only during the next sync", finding.Prose("to run them now, push and run "+sync))
 	case s.whySyncedByHand() != "" && assessed.Starts():
 		add(RuleManualSync, s.whySyncedByHand(), finding.Prose(sync))
 	}
@@ -73,8 +73,8 @@ func (s *syncing) stalledStep(edits []Edit) []Note {
 		if s.fateOf(e.Before).Kept == "" || strings.Contains(compareOptions, "IgnoreExtraneous") {
 			continue
 		}
-		const message = "it stays, so the app stays out of sync, and the later steps of its set's RollingSync never start"
-		next := "let the set's template prune, or after the push run " + SyncCommand(syncName(s.After.App)) + " --prune"
+		const message = "it is not pruned, so the app stays out of sync, and the later RollingSync steps of its ApplicationSet never start"
+		next := "enable prune in the ApplicationSet's template, or after the push run " + SyncCommand(syncName(s.After.App)) + " --prune"
 		note := e.note(RuleStepStalls, finding.Warning, message, finding.Prose(next))
 		note.Tree = e.Before.Tree
 		return []Note{note}
@@ -152,7 +152,7 @@ func (s *syncing) heldRollout(e Edit) []Note {
 	if hold.EndsWithPod {
 		next = deletePods
 	}
-	effect := "its pods stay as they are"
+	effect := "its pods are not updated"
 	if hold.OnlyFirst > 0 {
 		effect = "the change does not reach " + finding.Count(hold.OnlyFirst, "pod")
 	}

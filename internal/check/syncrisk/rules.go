@@ -68,7 +68,7 @@ func recreation(c change) string {
 	case c.answer.DiffFails:
 		return ""
 	case c.answer.Rebound:
-		return "it gets another role"
+		return "its roleRef changes"
 	case c.options.AlwaysRecreates(c.after.Tree):
 		return "it has " + syncrules.ForceOption + " and " + syncrules.ReplaceOption
 	case !c.options.Forces(c.after.Tree):

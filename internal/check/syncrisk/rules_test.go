@@ -51,7 +51,7 @@ func TestRules(t *testing.T) {
 	corrected := immutable
 	corrected.Corrects = true
 	const partition = "updateStrategy: {rollingUpdate: {partition: 3}}"
-	const scaledAway = "data-loss: the claims of the pods that go (whenScaled: Delete)"
+	const scaledAway = "data-loss: the PVCs of the removed pods (whenScaled: Delete)"
 	for name, c := range map[string]ruleCase{
 		"replicas restart nothing":   {object: deployment, edits: edits{"replicas: 3", "replicas: 2"}},
 		"nor does the chart's label": {object: deployment, edits: edits{"chart: v1", "chart: v2"}},
@@ -69,7 +69,7 @@ func TestRules(t *testing.T) {
 		"one of fewer restarts some":       {object: database, edits: edits{"name: a,", "name: a, tty: true,", "replicas: 3", "replicas: 4, " + partition}, want: []string{"restart"}},
 		"a refused workload stays":         {object: deployment, edits: edits{"name: a,", "name: a, tty: 1,"}, answer: invalid, want: []string{"refused: 2 × wrong", "refused: 1 × worse"}},
 		"an immutable field":               {object: claim, edits: edits{"slow", "fast"}, answer: immutable, want: []string{"immutable: 1 × field is immutable"}},
-		"of an object that never synced":   {object: claim, edits: edits{"slow", "fast"}, answer: corrected, want: []string{"immutable: 1 × field is immutable: if it exists, though it is invalid in the base"}},
+		"of an object that never synced":   {object: claim, edits: edits{"slow", "fast"}, answer: corrected, want: []string{"immutable: 1 × field is immutable: if it exists in the cluster, although it is invalid in the base"}},
 		"a CRD loses its version":          {object: definition, edits: edits{"name: v1", "name: v2"}, want: []string{"breaking-crd: version v1 is no longer served, the storage version changes from v1 to v2"}},
 
 		"a Prometheus gets memory":     {object: prometheus, edits: edits{"1Gi", "2Gi"}, want: []string{"restart"}},
@@ -108,7 +108,7 @@ func TestRules(t *testing.T) {
 		"claims that are retained": {object: database, edits: edits{"replicas: 3", "replicas: 2", "whenScaled: Delete", "whenScaled: Retain"}},
 		"fewer pods, but refused": {
 			object: database, edits: edits{"replicas: 3", "replicas: 2"}, answer: immutable,
-			want: []string{scaledAway + ": once the API server takes it", "immutable: 1 × field is immutable"},
+			want: []string{scaledAway + ": once the API server accepts it", "immutable: 1 × field is immutable"},
 		},
 	} {
 		var got []string

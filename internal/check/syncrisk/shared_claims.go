@@ -64,7 +64,7 @@ func (s *syncing) sharedClaims(edits []Edit) (notes []Note) {
 		case !wasOverused || is.allPods() > was.allPods():
 			message := fmt.Sprintf("it is %s, so only 1 of the %d pods of %s can start", onePod, is.allPods(), is.workloads())
 			subject := Edit{ID: id, After: is.claim}
-			notes = append(notes, subject.note(RuleVolumeExclusive, finding.Warning, message, "run one pod, or give each pod a claim of its own"))
+			notes = append(notes, subject.note(RuleVolumeExclusive, finding.Warning, message, "run one pod, or give each pod its own PVC"))
 		}
 	}
 	return notes

@@ -228,7 +228,7 @@ func costOfKind(id manifest.ID) string {
 	case id.Group == "batch" && id.Kind == "Job":
 		return "that stops its pods, and runs the Job again"
 	case id.Group == "" && id.Kind == "Service":
-		return "that interrupts its traffic, and can give it another address"
+		return "that interrupts its traffic, and can change its IP address"
 	}
-	return "whatever uses it has to do without it in between"
+	return "the object is unavailable until it is recreated"
 }

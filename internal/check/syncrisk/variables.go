@@ -38,7 +38,7 @@ func lateVariables(e Edit) (risks []Risk, notes []Note) {
 		if !use.IsEarly || (old >= 0 && earlier[old].IsEarly) {
 			continue
 		}
-		reason := "the variable " + use.In + " stands before " + use.Name + ", so it gets the text $(" + use.Name + ")"
+		reason := "the variable " + use.In + " is defined before " + use.Name + ", so it gets the literal text $(" + use.Name + ")"
 		next := finding.Prose("put " + use.Name + " first, also in a patch that has " + use.In)
 		if old >= 0 && !use.HasEnvFrom {
 			risks = append(risks, Risk{Kind: BrokenReference, Reason: reason, Next: next, Paths: []values.Path{use.At}})
@@ -62,8 +62,8 @@ func lostVariables(e Edit) (risks []Risk) {
 		if v.HasEnvFrom || !v.IsDefinedIn(e.PlacedBefore()) {
 			continue
 		}
-		reason := "the container " + v.Container + " no longer has the variable " + v.Name + ", so it gets the text $(" + v.Name + ")"
-		next := finding.Prose("keep " + v.Name + ", or change what refers to it too")
+		reason := "the container " + v.Container + " no longer has the variable " + v.Name + ", so it gets the literal text $(" + v.Name + ")"
+		next := finding.Prose("keep " + v.Name + ", or also update the references to it")
 		risks = append(risks, Risk{Kind: BrokenReference, Reason: reason, Next: next, Paths: []values.Path{v.At}})
 	}
 	return risks

@@ -63,7 +63,7 @@ type Unread struct {
 	Reason string
 }
 
-const mayNotGet = "you may not get it"
+const mayNotGet = "you lack permission to get it"
 
 // Checker compares changes with one cluster.
 type Checker struct {

@@ -103,8 +103,8 @@ func TestCheck(t *testing.T) {
 		}
 		const secret = "{apiVersion: v1, kind: Secret, metadata: {name: web}, stringData: {a: b}}"
 		for want, result := range map[string]livefields.Result{
-			"you may not get it":     check(t, visitor, "default", "", deployment, deployment),
-			"a Secret is never read": check(t, admin, "default", "", secret, secret),
+			"you lack permission to get it": check(t, visitor, "default", "", deployment, deployment),
+			"a Secret is never read":        check(t, admin, "default", "", secret, secret),
 		} {
 			if len(result.Unread) != 1 || result.Unread[0].Reason != want || result.Missing != nil {
 				t.Errorf("got %+v, want only %q", result, want)

@@ -119,7 +119,7 @@ func (w *waiter) checkApp(ctx context.Context, tip, name string, a *argocd.Appli
 		return lasting("is suspended", "until someone runs kubectl apl resume"), nil
 	}
 	if kubefields.NestedString(file, "metadata", "annotations", argocd.AwaitsOperator) != "" {
-		return lasting("is enabled again", "it syncs once git has the values of apl-operator's next round"), nil
+		return lasting("is enabled again", "it syncs once the values from apl-operator's next reconciliation are committed"), nil
 	}
 
 	c := w.confirmation(a)

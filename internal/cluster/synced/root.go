@@ -96,7 +96,7 @@ func (f *RootFailure) Step() finding.Advice {
 	case f.IsStall():
 		return f.resetCommand()
 	case f.HasEnded:
-		return "fix the cause; if that takes no commit, let Argo CD try again: " + f.resetCommand()
+		return "fix the cause; if the fix needs no commit, make Argo CD try again: " + f.resetCommand()
 	}
 	return finding.Command("kubectl describe applications.argoproj.io", f.root.Name(), "-n", f.root.Namespace())
 }

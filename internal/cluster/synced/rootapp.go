@@ -20,7 +20,7 @@ import (
 var ErrTimeout = errors.New("timed out")
 
 // ErrStuck is wrapped when more waiting would not help, as after the API server has refused an object.
-var ErrStuck = errors.New("the change has not arrived")
+var ErrStuck = errors.New("the change has not reached the cluster")
 
 // Cluster reads Applications and annotates them.
 type Cluster interface {

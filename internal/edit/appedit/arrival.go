@@ -49,7 +49,7 @@ func (a *arrival) look(ctx context.Context, client *cluster.Client, repo *gitrep
 	}
 	missing := phrase.List(found.missing, maxMissing)
 	if missing != "" && a.checker.LacksSettings {
-		missing += "; argocd-cm may ignore that, but you may not get it"
+		missing += "; argocd-cm may ignore that field, but you lack permission to read argocd-cm"
 	}
 	return move.Seen{Missing: finding.JoinAdvice("; ", finding.Prose(missing), found.next), Unconfirmed: phrase.List(found.unread, maxMissing)}, nil
 }
@@ -113,7 +113,7 @@ func nextFor(m livefields.Missing, app string) finding.Advice {
 	case slices.Contains(others, managedfields.HelmManager): // Helm has run only once.
 		return "get the command that removes it with " + finding.Command("kubectl apl diff", app, "--manifests", "--server-side")
 	case len(others) > 0:
-		return "make that manager leave the field alone"
+		return "stop that field manager from setting the field"
 	}
 	return "see what a sync would do with " + finding.Command("kubectl apl diff", app, "--manifests")
 }
@@ -128,9 +128,9 @@ func describeMissing(m livefields.Missing, hidden Hider) string {
 	case m.Field == nil:
 		return object + " does not exist"
 	case len(others) > 0:
-		return fmt.Sprintf("%s has another %s, which %s manages", object, hidden.Path(m.Field), strings.Join(others, " and "))
+		return fmt.Sprintf("%s has a different %s, which %s manages", object, hidden.Path(m.Field), strings.Join(others, " and "))
 	case len(m.Managers) > 0:
-		return fmt.Sprintf("%s has another %s, which %s manages and has not applied", object, hidden.Path(m.Field), m.Managers[0])
+		return fmt.Sprintf("%s has a different %s, which %s manages but has not updated", object, hidden.Path(m.Field), m.Managers[0])
 	}
 	return fmt.Sprintf("%s lacks %s", object, hidden.Path(m.Field))
 }

@@ -75,7 +75,7 @@ func (r Repo) whyOtherRequest(ctx context.Context, asked Asked, madeFor, later s
 		return fmt.Sprintf("the command fails (%v)", err), ctx.Err()
 	}
 	if names := namesThatDiffer(before, after); names != "" {
-		return "the command asks for something else of " + names, nil
+		return "the command would now make a different change to " + names, nil
 	}
 	return "", nil
 }

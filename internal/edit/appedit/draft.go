@@ -153,7 +153,7 @@ var conflictMarker = regexp.MustCompile(`(?m)^(<{7}|>{7}) `)
 func parseSavedValue(major helmversion.Major, path treediff.Path, text []byte) (any, error) {
 	if marker := conflictMarker.FindIndex(text); marker != nil {
 		line := bytes.Count(text[:marker[0]], []byte("\n")) + 1
-		return nil, fmt.Errorf("%s:%d: a conflict is left; keep the right lines, and remove the markers", SavedName, line)
+		return nil, fmt.Errorf("%s:%d: a conflict is unresolved; keep the right lines, and remove the markers", SavedName, line)
 	}
 	saved, err := ParseSaved(valuesinput.For(major).Parse, SavedName, text)
 	if err != nil {

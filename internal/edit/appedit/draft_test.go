@@ -32,7 +32,7 @@ func TestDraft(t *testing.T) {
 		"a new key starts as null":             {path: "banner", old: "null", now: "hi", want: "banner: hi\n"},
 		"the path must stay the only key":      {path: "replicas", old: "2", now: "2\nlimit: 1", wantError: "must have replicas as its only key"},
 		"a repeated key would be lost":         {path: "replicas", old: "2", now: "3\nreplicas: 4", wantError: "the text:2: "},
-		"a conflict must be answered":          {path: "replicas", old: "2", now: "2\n>>>>>>> theirs", wantError: "the text:2: a conflict is left"},
+		"a conflict must be answered":          {path: "replicas", old: "2", now: "2\n>>>>>>> theirs", wantError: "the text:2: a conflict is unresolved"},
 
 		"a field leads to its key":      {object: "deploy/web", old: "pool: a", now: "pool: b", want: "nodeSelector:\n  pool: b\n"},
 		"a number becomes the string":   {object: "deploy/web", old: "pool: a", now: "pool: 1.10", want: "nodeSelector:\n  pool: \"1.10\"\n"},

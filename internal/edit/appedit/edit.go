@@ -198,9 +198,9 @@ func (e *EditResult) WhyAssumed() string {
 	case a == nil || !a.IsAssumed():
 		return ""
 	case a.Pair.Root().Variant != "":
-		return "git does not show which apps of the ApplicationSet " + a.Pair.Root().StandsFor.Name() + " this reaches"
+		return "git does not show which apps of the ApplicationSet " + a.Pair.Root().StandsFor.Name() + " this affects"
 	case a.Pair.Root().StandsFor != nil:
-		return "this is for all apps of the ApplicationSet " + a.Pair.Root().StandsFor.Name() + " that git does not show"
+		return "this affects all apps of the ApplicationSet " + a.Pair.Root().StandsFor.Name() + " that cannot be listed from git"
 	default:
 		return "no known Application applies " + a.Pair.Root().Name()
 	}
@@ -221,7 +221,7 @@ func checkSingleDocument(layer Layer, request EditRequest) error {
 // checkReason returns an error if the user's part of the commit message holds a secret.
 func checkReason(reason string, detector *secret.Detector, knownSecrets secret.Texts) error {
 	if move.HasSecret(detector, reason) || mask.HideInSentence(knownSecrets, reason) != reason {
-		return errors.New("-m seems to hold a secret, which would stay in git; leave that out of the message")
+		return errors.New("-m seems to contain a secret, which would stay in git; leave that out of the message")
 	}
 	return nil
 }

@@ -38,7 +38,7 @@ func (e *Edits) previewBase(ctx context.Context, repo Repo, write move.Write) (s
 	if !hasEarlierCommits {
 		return "", nil
 	}
-	repo.Deps.Warn("the push also publishes %s of this branch, which the effect includes", finding.Count(branch.Ahead, "earlier commit"))
+	repo.Deps.Warn("the push also publishes %s of this branch; the diff covers the whole push", finding.Count(branch.Ahead, "earlier commit"))
 	return branch.TrackingRef(), nil
 }
 

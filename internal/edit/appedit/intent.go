@@ -92,7 +92,7 @@ func (i *intent) keptNulls(ctx context.Context) (found []finding.Finding) {
 			ids := slices.Collect(maps.Keys(changed))
 			kind := slices.MinFunc(ids, syncrisk.CompareIDs).Kind
 			found = append(found, FindingAt(i.app, leaf.Path, ruleNull, finding.Warning,
-				"a null removes only a default of the chart; this one reaches a "+kind+", where it can become an empty value or 0",
+				"a null only removes a chart default; this null ends up in a "+kind+", where it can become an empty value or 0",
 				finding.Prose("remove the key with --remove "+finding.ShellQuote(overridestate.ShownKey(i.app.Detector, leaf.Path).String()))))
 		}
 	}

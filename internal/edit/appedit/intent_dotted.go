@@ -25,7 +25,7 @@ func (i *intent) splitKeys() (found []finding.Finding) {
 		}
 		shown := overridestate.ShownKey(i.app.Detector, meant)
 		found = append(found, FindingAt(i.app, leaf.Path, ruleDotted, finding.Error,
-			"this makes a new map, although the app has a key with dots: "+shown.String(), finding.Prose("write the path as "+finding.ShellQuote(shown.Name()))))
+			"this creates a nested map, although the app has a key with dots: "+shown.String(), finding.Prose("write the path as "+finding.ShellQuote(shown.Name()))))
 	}
 	return found
 }

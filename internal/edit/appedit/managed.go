@@ -131,7 +131,7 @@ func followAt(ctx context.Context, a App, path treediff.Path) (supplied map[stri
 		merged, err := loaded.Merge(ctx, key, values.At(loaded.Managed.Values, key))
 		switch {
 		case err != nil:
-			return nil, nil, fmt.Errorf("the override of %s cannot follow: %w; run git fetch --unshallow", key, err)
+			return nil, nil, fmt.Errorf("the override of %s cannot follow the platform: %w; run git fetch --unshallow", key, err)
 		case len(merged.Conflicts) == 0:
 			supplied = values.With(supplied, key, merged.Value)
 		case isAtOrBelow: // A key with a conflict keeps its value.
@@ -277,9 +277,9 @@ func (r Repo) withChartAt(ctx context.Context, a App, version string) (App, erro
 	source.Revision = version
 	loaded, err := r.Charts.Chart(ctx, source)
 	if err != nil {
-		return App{}, finding.Errorf("%s waits for the chart at %s: %w: %s", a.Name, version, err, move.NextForChart(err))
+		return App{}, finding.Errorf("%s has a pending upgrade to the chart at %s: %w: %s", a.Name, version, err, move.NextForChart(err))
 	}
-	r.Deps.Warn("%s waits for %s, so the edit is checked against that chart; the effect shown is for %s, which runs until reconcile or apl-controller upgrades the app",
+	r.Deps.Warn("%s has a pending upgrade to %s, so the edit is checked against that chart; the effect shown is for %s, which runs until reconcile or apl-controller upgrades the app",
 		a.Name, version, a.Source.TargetRevision)
 	a.Chart = loaded
 	return a, nil
@@ -293,6 +293,6 @@ func (r Repo) warnIfWaiting(edit *EditResult, request EditRequest) {
 		return
 	}
 	if awaited := r.awaitedVersion(edit.before); awaited != "" {
-		r.Deps.Warn("%s waits for %s, but was checked at %s; --rename OLD=NEW checks the new chart", edit.App, awaited, edit.before.Source.TargetRevision)
+		r.Deps.Warn("%s has a pending upgrade to %s, but was checked at %s; --rename OLD=NEW checks the new chart", edit.App, awaited, edit.before.Source.TargetRevision)
 	}
 }

@@ -57,11 +57,11 @@ func (u *unplacedEdit) describe(after App, hidden Hider) *NoPlace {
 	}
 	described := &NoPlace{Reason: u.cause.Error(), Places: u.cause.Places, Remove: keyNames(after.Detector, u.unset), nameable: u.cause.Nameable()}
 	if decides := u.cause.Decides; decides != nil {
-		why := cmp.Or(decides.Obstacle, "no later place can take the edit")
+		why := cmp.Or(decides.Obstacle, "no file with higher precedence can be edited")
 		if decides.IsShared() {
 			why = "other apps read it"
 		} else if decides.IsLower() {
-			why = "it is not the app's own"
+			why = "it is not specific to this app"
 		}
 		described.Reason = fmt.Sprintf("%s sets %s, and %s", decides, hidden.Path(itempath.Of(u.cause.Key)), why)
 	}

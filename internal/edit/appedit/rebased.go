@@ -94,7 +94,7 @@ func (s *shownEffect) check(ctx context.Context, parent, commit string) error {
 		return fmt.Errorf("check the edit on the remote's new commits: %w", err)
 	}
 	if names := namesThatDiffer(s.byApp, effectsByApp(report)); names != "" {
-		return otherEffectError{what: "the edit has another effect on " + names, remote: parent}
+		return otherEffectError{what: "the edit has a different effect on " + names, remote: parent}
 	}
 	return nil
 }

@@ -133,7 +133,7 @@ func (r Repo) App(ctx context.Context, name string) (App, error) {
 	}
 	if len(refs) > 1 {
 		const few = 8
-		return App{}, fmt.Errorf("%q fits %d apps; name one of %s", name, len(refs), phrase.List(namesOf(refs), few))
+		return App{}, fmt.Errorf("%q matches %d apps; name one of %s", name, len(refs), phrase.List(namesOf(refs), few))
 	}
 	return r.Load(ctx, r, refs[0])
 }

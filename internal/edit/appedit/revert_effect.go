@@ -17,7 +17,7 @@ import (
 // This file previews an undo. Its files come from a commit, because a revert can add and remove files and whole apps.
 
 // ifReplaced is the condition of an immutable field that an undo sets back, if the API server has refused the undone change too.
-const ifReplaced = "only if someone has replaced the object; otherwise the cluster never got the change, and this revert is the repair"
+const ifReplaced = "only if someone has replaced the object; otherwise the cluster never got the change, and this revert fixes the sync"
 
 // effectOf is like Edits.effect, and also takes an undo.
 func (e *Edits) effectOf(ctx context.Context, repo Repo, request EditRequest, base string) (*result.Report, error) {

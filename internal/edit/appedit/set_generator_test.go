@@ -119,19 +119,19 @@ func TestSetInGenerator(t *testing.T) {
 		"a second overlay":      {files: previewtest.Join(overlay, files{"us/kustomization.yaml": "resources: [../apps]\n"}), wantRefusal: "other apps read it"},
 		"unknown clusters": {
 			generator: "matrix: {generators: [list: {elements: [{env: test, tag: '1.9'}]}, clusters: {}]}", name: "{{.env}}-{{.name}}", source: images,
-			words: "image test-in-cluster main=example.test/web:1.10", wantRefusal: "that git does not show",
+			words: "image test-in-cluster main=example.test/web:1.10", wantRefusal: "that cannot be listed from git",
 		},
-		"a file without the app's marks": {generator: git, files: files{"envs/a.yaml": "env: test\ntag: '1.9'\n"}, wantRefusal: "not the app's own"},
+		"a file without the app's marks": {generator: git, files: files{"envs/a.yaml": "env: test\ntag: '1.9'\n"}, wantRefusal: "not specific to this app"},
 		"a constant of the template":     {source: strings.Replace(parameter, "{{.tag}}", "1.9", 1), wantRefusal: "it is the template"},
 		"an alias in the template": {
 			generator: "list: {elements: [{env: test, tag: &tag '1.9'}]}", source: strings.Replace(parameter, "'{{.tag}}'", "*tag", 1), wantRefusal: "it is the template",
 		},
-		"a template without quotes": {source: unquoted, wantRefusal: "would turn the new value into another one"},
+		"a template without quotes": {source: unquoted, wantRefusal: "would alter the new value"},
 		"another field of the source": {
 			source: "path: chart, helm: {kubeVersion: '{{.tag}}', parameters: [{name: tag, value: '{{.tag}}'}]}", wantRefusal: "also sets spec.source.helm.kubeVersion",
 		},
 		"the name of a sibling": {
-			generator: matrix, name: `{{.env}}{{if eq .region "us"}}-{{.tag}}{{end}}`, file: setFile, wantRefusal: "decides which apps",
+			generator: matrix, name: `{{.env}}{{if eq .region "us"}}-{{.tag}}{{end}}`, file: setFile, wantRefusal: "determines which apps",
 		},
 		"a set that updates nothing": {spec: "goTemplate: true\n  syncPolicy: {applicationsSync: create-only}", wantRefusal: "applicationsSync"},
 		"a generated file":           {generator: git, files: files{"envs/a.yaml": "# Do not edit.\nenv: test\ntag: '1.9'\n"}, wantRefusal: "it is generated"},

@@ -166,8 +166,8 @@ func TestSetInParentChart(t *testing.T) {
 		"an alias": {
 			values: "env: prod\napps:\n- {name: cart, values: &all {tag: '1.9'}}\n- {name: shop, values: *all}\n", wantRefusal: "other apps read it",
 		},
-		"a list of apps in the defaults": {values: "env: prod\n", files: files{"root/values.yaml": listOfApps}, wantRefusal: "root/values.yaml:9 sets tag, and it is not the app's own"},
-		"a file without the environment": {source: fmt.Sprintf(fromFile, "tags/%s"), files: files{"root/tags/shop": "1.9\n"}, wantRefusal: "not the app's own"},
+		"a list of apps in the defaults": {values: "env: prod\n", files: files{"root/values.yaml": listOfApps}, wantRefusal: "root/values.yaml:9 sets tag, and it is not specific to this app"},
+		"a file without the environment": {source: fmt.Sprintf(fromFile, "tags/%s"), files: files{"root/tags/shop": "1.9\n"}, wantRefusal: "not specific to this app"},
 		"a file that another parent reads": {
 			source: fmt.Sprintf(fromFile, "tags/prod/%s"), files: previewtest.Join(staging, files{"root/tags/prod/shop": "1.9\n"}), wantRefusal: "other apps read it",
 		},
@@ -185,7 +185,7 @@ func TestSetInParentChart(t *testing.T) {
 		},
 		"a constant of the template": {source: "path: chart\n    helm: {valuesObject: {tag: v1}}", wantRefusal: parentChart + " sets tag, and no value of the parent chart"},
 		"a template without quotes": {
-			source: "path: chart\n    helm: {values: 'tag: {{ .values.tag }}'}", wantRefusal: "would turn the new value into another one",
+			source: "path: chart\n    helm: {values: 'tag: {{ .values.tag }}'}", wantRefusal: "would alter the new value",
 		},
 		"another field of the source": {
 			source: "path: chart\n    helm: {kubeVersion: '{{ .values.tag }}', valuesObject: {{ toJson .values }} }", wantRefusal: "also sets spec.source.helm.kubeVersion",

@@ -60,7 +60,7 @@ func TestSet(t *testing.T) {
 		"an app passes over its DaemonSet": {web: withAgent, words: "node-selector web pool=a", commands: []string{"shop/web --set nodeSelector.pool=a"}, passedOver: []string{"daemonset/agent"}},
 		"a named DaemonSet is changed":     {web: withAgent, words: "node-selector ds/agent pool=a", commands: []string{"shop/web --set agent.nodeSelector.pool=a"}},
 
-		"a switch is named":              {web: autoscaled, words: "replicas web 3", missed: []string{"no key reaches it while autoscaling.enabled is true"}},
+		"a switch is named":              {web: autoscaled, words: "replicas web 3", missed: []string{"no key controls this field while autoscaling.enabled is true"}},
 		"one miss stops all":             {web: autoscaled, words: "replicas 3", missed: []string{"while autoscaling.enabled"}},
 		"unless the run keeps going":     {web: autoscaled, words: "replicas 3", keepGoing: true, commands: []string{"blog/pages --set replicas=3"}, missed: []string{"while autoscaling.enabled"}},
 		"an app that does not render":    {web: "image: {tag: ''}\n", words: "replicas 3", missed: []string{"the tag is needed"}},

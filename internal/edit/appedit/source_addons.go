@@ -98,7 +98,7 @@ func (s sourceWithAddOns) searchKeys(ctx context.Context, r Repo, query ideschem
 func (s sourceWithAddOns) edit(ctx context.Context, r Repo, a App, request EditRequest, files FileEdit, all batch) (*EditResult, error) {
 	switch {
 	case a.Argo == nil && r.File != "":
-		return nil, fmt.Errorf("--file is for an add-on, and %s has its custom file; leave it out", a.Name)
+		return nil, fmt.Errorf("--file is only for add-ons, and edits of %s always go to values.custom.yaml; omit the flag", a.Name)
 	case a.Argo != nil && request.Write.Wait:
 		return nil, fmt.Errorf("--wait is for the platform's own apps, and %s is an add-on; follow the sync with argocd app wait", a.Name)
 	}

@@ -266,7 +266,7 @@ func checkPlaced(wanted App, placed argoapps.Edit, changes []argoapps.Change) er
 			continue
 		}
 		file, _ := placed.Locate(key)
-		const format = "%s would get another value than the wanted one, because %s; edit %s by hand"
+		const format = "%s would not get the requested value, because %s; edit %s by hand"
 		return fmt.Errorf(format, wanted.Detector.MaskPath(key), placed.WhyOtherValue(key), cmp.Or(file, "the app's values"))
 	}
 	return nil

@@ -133,7 +133,7 @@ func (r Repo) loadChart(ctx context.Context, a App) (argocd.Source, *chart.Chart
 		return source, nil, finding.Errorf("%s: %w; %s", a.Name, err, without)
 	}
 	for _, field := range render.InlineValues(source) {
-		r.Deps.Warn("helm.%s in the Application wins over these values; run %s", field, finding.Command("kubectl apl validate"))
+		r.Deps.Warn("helm.%s in the Application overrides these values; run %s", field, finding.Command("kubectl apl validate"))
 	}
 	loaded, err := r.Charts.Chart(ctx, live.ChartSource(source))
 	if errors.Is(err, chart.ErrOffline) {

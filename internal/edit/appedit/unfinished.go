@@ -201,6 +201,6 @@ func (r Repo) checkRebasedByHand(ctx context.Context, request EditRequest) error
 	if err != nil || why == "" {
 		return err
 	}
-	const format = "commit %.10s of an earlier run was rebased, and on its new parent %s; nothing was pushed, so take it back with %s"
+	const format = "commit %.10s of an earlier run was rebased, and on its new parent %s; nothing was pushed, so revert it with %s"
 	return finding.Errorf(format, own.ID, why, finding.Command("git revert", fmt.Sprintf("%.10s", own.ID)))
 }

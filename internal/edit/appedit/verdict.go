@@ -186,7 +186,7 @@ func (e *EditResult) neededKeys(entry result.App) []finding.Finding {
 	refusal := FindingAt(e.After, e.removedKeys[0], ruleNull, finding.Error, message, "give it another value with --set")
 	if len(e.removedKeys) > 1 {
 		refusal.Path = ""
-		refusal.Next = "remove one key at a time, to find it; " + refusal.Next
+		refusal.Next = "remove one key at a time to find the required one; " + refusal.Next
 	}
 	return []finding.Finding{refusal}
 }

@@ -50,7 +50,9 @@ func (e NoPlaceError) Nameable() []Place {
 	return places
 }
 
-func (NoPlaceError) Error() string { return "no file of the app's own can take the edit" }
+func (NoPlaceError) Error() string {
+	return "no file that is specific to this app can be edited for this change"
+}
 
 // Edit is a stack after some changes.
 type Edit struct {
@@ -283,7 +285,7 @@ func (e *editor) give(layer int, c Change) error {
 	e.changes[layer] = append(e.changes[layer], c)
 	for _, later := range e.Layers[layer+1:] {
 		if later.Place.Obstacle == isEncrypted {
-			e.note(later.File + " comes later and is encrypted, so it may override the edit.")
+			e.note(later.File + " has higher precedence and is encrypted, so it may override the edit.")
 		}
 	}
 	return nil
@@ -334,7 +336,7 @@ func (e *editor) noteCopy(c Change, chosen, highest int) {
 		owner = e.Layers[highest].Place.String()
 	}
 	key := e.App.index.Request.Detector.MaskPath(c.Key)
-	e.note(fmt.Sprintf("Helm merges no lists, so %s now replaces the list of %s, whose later changes do not arrive.", key, owner))
+	e.note(fmt.Sprintf("Helm does not merge lists, so %s now replaces the list of %s. Later changes to that list will have no effect.", key, owner))
 }
 
 func (e *editor) note(text string) {

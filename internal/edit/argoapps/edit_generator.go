@@ -82,7 +82,7 @@ func (e *editor) noteRetyped(c Change) {
 // refuseOtherValue returns the NoPlaceError for an edit that changes a key, but not to the wanted value.
 func (e *editor) refuseOtherValue(ctx context.Context, edit generatorEdit, key values.Path) error {
 	place := e.App.placeOfEdit(ctx, edit, e.scope)
-	place.Obstacle = "the template of the " + e.App.kindOfOwner() + " would turn the new value into another one, as when it lacks quotes"
+	place.Obstacle = "the template of the " + e.App.kindOfOwner() + " would alter the new value, for example because of missing quotes"
 	return NoPlaceError{Key: key, Decides: &place, Places: []Place{place}}
 }
 

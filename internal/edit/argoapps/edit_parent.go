@@ -49,7 +49,7 @@ func (e *editor) setInParent(ctx context.Context, c Change, highest int) error {
 	place := e.App.placeOfEdit(ctx, source, e.scope)
 	if !e.isForNamedApps(place) && mayBeOverridden(source, place) {
 		if edit, after, _ := e.findNewKey(ctx, c, source.change); after != nil && e.isForNamedApps(e.App.placeOfEdit(ctx, edit, e.scope)) {
-			e.note(fmt.Sprintf("The edit overrides %s, which is not for this app alone.", place))
+			e.note(fmt.Sprintf("The edit overrides %s, which is not specific to this app.", place))
 			return e.keep(c, edit, after)
 		}
 	}
@@ -94,7 +94,7 @@ func (e *editor) addInParent(ctx context.Context, c Change, highest int) error {
 		return refusal
 	}
 	if isSetByParent {
-		e.note("The edit overrides a value that " + e.Layers[highest].File + " makes.")
+		e.note("The edit overrides a value that " + e.Layers[highest].File + " generates.")
 	} else {
 		inline := slices.IndexFunc(e.Layers, e.isMadeByParent)
 		e.noteSource(c.Key, inline, highest)

@@ -180,7 +180,7 @@ var valueField = regexp.MustCompile(`^(metadata\.(labels|annotations)|spec\.info
 func (a *App) whyMoreThanValues(before, after *graph.Node) string {
 	hasSameName := func(x, y *graph.Node) bool { return x.Name == y.Name }
 	if !slices.EqualFunc(before.Children, after.Children, hasSameName) {
-		return "it also decides which apps the " + a.kindOfOwner() + " " + a.Pair.Owner.Name() + " has"
+		return "it also determines which apps the " + a.kindOfOwner() + " " + a.Pair.Owner.Name() + " generates"
 	}
 	for i, app := range before.Children {
 		for _, field := range values.Differences(app.Tree, after.Children[i].Tree, math.MaxInt) {

@@ -117,7 +117,7 @@ func namedLikeUnknown(apps []*App, name string) error {
 	for _, p := range fitting {
 		names = append(names, finding.ShellQuote(p.Name()))
 	}
-	const format = "git does not show an app %q, but the ApplicationSet %s may generate it; pass %s, or name all such apps as %s"
+	const format = "no app %q was found in git, but the ApplicationSet %s may generate it; pass %s, or select all of its apps as %s"
 	return fmt.Errorf(format, name, fitting[0].After.Name, fitting[0].After.Assumptions[0].Flag, strings.Join(names[:min(len(names), maxNamed)], " or "))
 }
 
@@ -125,7 +125,7 @@ func namedLikeUnknown(apps []*App, name string) error {
 func firstUnparsed(apps []*App) string {
 	for _, a := range apps {
 		if n := a.Pair.After; n.Tree == nil && !graph.IsSkipped(n.Err) {
-			return fmt.Sprintf(", unless a file that cannot be parsed has it: %v; correct that file", n.Err)
+			return fmt.Sprintf(", unless it is in a file that cannot be parsed: %v; correct that file", n.Err)
 		}
 	}
 	return ""
@@ -176,7 +176,7 @@ func Charts(apps []*App, name string) ([]*App, error) {
 }
 
 func errSeveral(name string, choices []string) error {
-	return fmt.Errorf("%q names %d apps; use one of %s", name, len(choices), phrase.List(choices, maxNamed))
+	return fmt.Errorf("%q matches %d apps; use one of %s", name, len(choices), phrase.List(choices, maxNamed))
 }
 
 // Names returns the names of some apps.

@@ -164,7 +164,7 @@ func (a *App) placeInKustomization(c rendered.Chart) Place {
 	field := c.InlinePath()
 	entry, isEntry := values.Lookup(kustomization, field[:len(field)-1])
 	if !isEntry {
-		place.Obstacle = cmp.Or(place.Obstacle, "the chart is a generator, and no entry of helmCharts")
+		place.Obstacle = cmp.Or(place.Obstacle, "the chart is configured as a generator, and not in helmCharts")
 	}
 	if kubefields.NestedMap(entry, place.Field) != nil {
 		place.kind = inlineValues
@@ -249,7 +249,7 @@ func (a *App) placeOfField(field string, kind placeKind) Place {
 		place.isTemplate = true
 		place.setReaders(a.withSiblings())
 	case written == nil && a.parent() != nil:
-		place.Obstacle = "no value of the parent chart " + a.Pair.Owner.Name() + " was found to reach the key"
+		place.Obstacle = "no value of the parent chart " + a.Pair.Owner.Name() + " sets this key"
 		place.isTemplate = true
 	case written == nil && a.Pair.Owner != nil:
 		place.Obstacle = a.Pair.Owner.Name() + " generates the Application"

@@ -190,9 +190,9 @@ func (s *Stack) WhyOtherValue(key values.Path) string {
 	i := s.highestThatSets(key)
 	switch {
 	case i >= 0 && s.Layers[i].Place.isTemplate:
-		return "the " + s.App.kindOfOwner() + " makes it from the same value as another key"
+		return "the " + s.App.kindOfOwner() + " derives this key and another one from the same value"
 	case i >= 0 && s.Layers[i].Place.kind == parameters:
-		return "Argo CD takes a $ in a parameter for a variable, and Helm parses the rest"
+		return "Argo CD treats a $ in a parameter as a variable, and Helm parses the rest"
 	case s.chart.Kustomization != "":
 		return "Kustomize merges valuesInline by its own rules, and drops a null"
 	}

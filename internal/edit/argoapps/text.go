@@ -187,7 +187,7 @@ func (a *App) followersNote(file string, followers []values.Path) string {
 	for _, key := range followers {
 		names = append(names, a.index.Request.Detector.MaskPath(key).String())
 	}
-	return fmt.Sprintf("Through an anchor in %s, the edit also changes %s.", file, strings.Join(names, ", "))
+	return fmt.Sprintf("Because of a YAML anchor in %s, the edit also changes %s.", file, strings.Join(names, ", "))
 }
 
 // withParameters returns helm.parameters with changes of keys that it has. It returns treediff.Absent if no parameter is left.

@@ -94,7 +94,7 @@ func (t transition) effect(ctx context.Context, s secrets) Effect {
 	differences, errDocument := manifest.Compare(before, after)
 	switch {
 	case errAfter != nil:
-		effect.Problem = "the app does not render here: " + t.later.problem(ctx)
+		effect.Problem = "the app does not render at this commit: " + t.later.problem(ctx)
 	case errBefore != nil:
 		effect.Problem = "the app does not render before this commit: " + t.earlier.problem(ctx)
 	case errDocument != nil:
@@ -134,7 +134,7 @@ func (t transition) changedFields(ctx context.Context, differences []manifest.Di
 	}
 	found, err := appdiff.OfVersions(exported[0].Documents, exported[1].Documents)
 	if err != nil {
-		return nil, "a document is no Kubernetes object"
+		return nil, "a document is not a Kubernetes object"
 	}
 	for _, d := range found {
 		isListed := func(image Image) bool {

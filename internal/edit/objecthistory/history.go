@@ -143,7 +143,7 @@ func (h *History) findLast(ctx context.Context, request Request, head *version, 
 	}
 	why, err := last.whyNotLast(ctx, request, w, newest[1:])
 	if err != nil || why != "" {
-		h.UndoNote = "There is no way back from the last change, since " + why + "."
+		h.UndoNote = "The last change cannot be reverted, because " + why + "."
 		return err
 	}
 	h.Last = newUndo(ctx, request, last.step, []transition{last})
@@ -178,7 +178,7 @@ func atHead(ctx context.Context, app preview.NamedApp, request Request) (*versio
 			return nil, err
 		}
 		if !exists {
-			return nil, fmt.Errorf("no commit has %s yet; commit its files first", app.Name())
+			return nil, fmt.Errorf("%s is not in any commit yet; commit its files first", app.Name())
 		}
 		head = newVersion(committed, head.commit)
 	}

@@ -58,7 +58,7 @@ func (i *Images) CheckNotRepeated(ctx context.Context, repo *gitrepo.Repo, typed
 	if unpushed, err := repo.Outgoing(ctx); err != nil || len(unpushed) == 0 {
 		return err
 	}
-	const format = "commit %.10s has gone back already, and is not pushed, so %s now means another release; " +
-		"to publish that commit, run %s; to go on from it, name a commit by its ID"
+	const format = "commit %.10s is an unpushed rollback, so %s now refers to a different release; " +
+		"to publish that commit, run %s; to roll back further, specify a commit ID"
 	return finding.Errorf(format, last.ID, typed, finding.Command("git push"))
 }

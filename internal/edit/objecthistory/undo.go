@@ -136,9 +136,9 @@ func (t transition) changeOfSource(ctx context.Context) string {
 	case !t.later.exists():
 		return "the commit removes the app"
 	case t.later.movesObjectsOf(ctx, t.earlier):
-		return "the commit gives the app another destination"
+		return "the commit changes the app's destination"
 	case !slices.Equal(t.earlier.revisions(), t.later.revisions()):
-		return "the commit gives the app another chart or revision"
+		return "the commit changes the app's chart or revision"
 	}
 	return ""
 }
@@ -305,7 +305,7 @@ func (u *Undo) checkIsLast(ctx context.Context) error {
 			return err
 		}
 		if why != "" {
-			const format = "commit %.10s is not taken back as the last change of %s, since %s; name the commit that you mean with --commit, as %s lists them"
+			const format = "commit %.10s is the last change of %s, but is not reverted by default, because %s; choose a commit with --commit (%s lists them)"
 			return NotLastError{finding.Errorf(format, u.Step.ID, a.App, why, finding.Command("kubectl apl history"))}
 		}
 	}

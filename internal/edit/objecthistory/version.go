@@ -175,7 +175,7 @@ func (v *version) problem(ctx context.Context) string {
 	if err != nil {
 		return err.Error()
 	}
-	return cmp.Or(apps[0].Problem, "a document is no Kubernetes object")
+	return cmp.Or(apps[0].Problem, "a document is not a Kubernetes object")
 }
 
 // containersOf returns the containers of the workloads and the custom resources among some objects.

@@ -30,7 +30,7 @@ func (t transition) whyNotLast(ctx context.Context, request Request, w *walker, 
 		return behind.Upstream + " has newer commits of the app's files", nil
 	}
 	if request.Clone.MergesOwnBranch(ctx, t.step) {
-		return "it only merges what the branch had already, so the commits below it have arrived last", nil
+		return "it only merges the branch into itself, so an earlier commit may be the latest change", nil
 	}
 	if _, err := t.earlier.objects(ctx); err != nil && !graph.IsSkipped(err) {
 		return "the app did not render before it", nil
@@ -43,7 +43,7 @@ func (t transition) whyNotLast(ctx context.Context, request Request, w *walker, 
 	}
 	goesBack, err := t.goesBack(ctx, w, older)
 	if goesBack {
-		return "it went back to earlier values itself, and its undo would bring again what it has withdrawn", nil
+		return "it is itself a rollback, and reverting it would reapply the rolled-back change", nil
 	}
 	return "", err
 }

@@ -115,7 +115,7 @@ func (w wantedObject) copiedRandomValue(ctx context.Context) finding.Advice {
 		for _, leaf := range itempath.Leaves(map[string]any{"": field.After}, nil) {
 			text, isText := leaf.Value.(string)
 			if isText && slices.ContainsFunc(noise, func(d manifest.Difference) bool { return d.Before == any(text) }) {
-				return finding.Prose(w.app.shownPath(field.Path) + " has the stand-in of a random value, which anyone can compute; leave that field out")
+				return finding.Prose(w.app.shownPath(field.Path) + " has a predictable placeholder for a random value; leave that field out")
 			}
 		}
 	}

@@ -115,16 +115,16 @@ func warningsAbout(wanted []wantedObject, app string) (warnings []finding.Findin
 			names = append(names, w.Name())
 		}
 		objects := phrase.List(names, few)
-		warning := finding.Finding{Rule: ruleOverwrites, Severity: finding.Warning, Next: "make your change again in the output of " + render}
+		warning := finding.Finding{Rule: ruleOverwrites, Severity: finding.Warning, Next: "redo your change in the output of " + render}
 		switch same[0].freshness {
 		case ofOtherApp:
-			warning.Message = fmt.Sprintf("the file has %s from the render of %s, not of %s", objects, finding.OneLine(same[0].savedApp), app)
+			warning.Message = fmt.Sprintf("the file has %s as rendered for %s, not for %s", objects, finding.OneLine(same[0].savedApp), app)
 		case changedInGit:
-			warning.Message = fmt.Sprintf("git has changed %s since the file was rendered, so this can revert that change", objects)
+			warning.Message = fmt.Sprintf("git has changed %s since the file was rendered, so applying the file can revert that change", objects)
 		case removedInGit:
-			warning.Message = fmt.Sprintf("the app no longer has the version of %s that was rendered, so this can bring back what git has removed", objects)
+			warning.Message = fmt.Sprintf("the app no longer has the version of %s that was rendered, so applying the file can restore something that was removed from git", objects)
 		default:
-			warning.Message = fmt.Sprintf("the file has no digest of %s, so this can revert a later change in git", objects)
+			warning.Message = fmt.Sprintf("the file has no digest comment for %s, so applying it can revert a later change in git", objects)
 			warning.Next = "keep the comments in the output of " + render
 		}
 		warnings = append(warnings, warning)

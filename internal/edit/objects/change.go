@@ -143,7 +143,7 @@ func (a *appChange) proveObject(w wantedObject, documents []manifest.Text) error
 		return unprovenError{error: err, missed: w.missed(lacking[0], "no edit of the app's files gives it this value")}
 	}
 	if list := want.OtherList(documents); list != nil {
-		err := fmt.Errorf("%s would get other items or another order in %s; %s", w.Name(), a.shownPath(list), a.stepAfterOtherList(w))
+		err := fmt.Errorf("%s would get different items, or a different order, in %s; %s", w.Name(), a.shownPath(list), a.stepAfterOtherList(w))
 		return unprovenError{error: err, missed: w.missed(list, "no edit of the app's files gives it these items in this order")}
 	}
 	return nil
@@ -162,7 +162,7 @@ func (a *appChange) stepAfterOtherList(w wantedObject) string {
 	if a.Chart == nil {
 		return "edit " + a.Argo.Source() + " by hand"
 	}
-	step := "put a new item where the template " + w.template + " prints the items of its values"
+	step := "insert a new item at the position where the template " + w.template + " renders the items from its values"
 	if w.isMerged {
 		return step + ", with a patch of --type json"
 	}
@@ -188,7 +188,7 @@ func (a *appChange) whyNotPreviewed(edits *appedit.Edits) finding.Advice {
 // have the edits of a killed run.
 func (a *appChange) stepAfterFailedProof(w wantedObject, field treediff.Path) finding.Advice {
 	if w.built != nil {
-		return finding.Prose("look for a patch of it in " + a.Argo.Source())
+		return finding.Prose("look for a patch of the object in " + a.Argo.Source())
 	}
 	if a.Argo == nil || len(a.Argo.Uncommitted()) > 0 {
 		return "commit or discard the changes of its files"

@@ -33,9 +33,9 @@ func (t Target) wantedAsNew(saved *values.Document) (wantedObject, error) {
 	w := wantedObject{Target: t, want: t.wantAs(after), isNew: true}
 	switch {
 	case t.isSecret():
-		w.refusal = "a Secret's data does not belong in git; add an object that makes the Secret, such as an ExternalSecret or a SealedSecret"
+		w.refusal = "a Secret's data does not belong in git; add an object that creates the Secret, such as an ExternalSecret or a SealedSecret"
 	case keysearch.HasMask(after):
-		w.refusal = finding.Prose("the new object has the mask " + urlmask.Mask + ", which stands for no value here; refer to a Secret instead")
+		w.refusal = finding.Prose("the new object has the mask " + urlmask.Mask + ", which is not a real value; refer to a Secret instead")
 	default:
 		w.refusal = finding.Prose(w.addedSecret())
 	}
@@ -114,7 +114,7 @@ func (a *appChange) addValue(ctx context.Context, w wantedObject) (manifest.Obje
 	if keys := a.keysThatMake(ctx, w.want.After); keys != nil {
 		return manifest.Object{}, needsEntryError{kind: w.Object.ID.Kind, keys: keys}
 	}
-	const noKey = "the chart takes no further objects under a key such as extraObjects; "
+	const noKey = "the chart has no key for additional objects, such as extraObjects; "
 	if a.Argo != nil && a.Argo.Input.Chart == "" && slices.Contains(a.Argo.Inputs(), path.Clean(a.Argo.Input.Path)) {
 		return manifest.Object{}, errors.New(noKey + "add a template to " + path.Join(a.Argo.Input.Path, "templates") + ", for all apps of that chart")
 	}

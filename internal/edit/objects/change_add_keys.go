@@ -64,7 +64,7 @@ type needsEntryError struct {
 }
 
 func (e needsEntryError) Error() string {
-	return "the chart makes one " + e.kind + " for each entry of " + phrase.List(e.keys, maxKeysRead) + "; add an entry there"
+	return "the chart renders one " + e.kind + " for each entry of " + phrase.List(e.keys, maxKeysRead) + "; add an entry there"
 }
 
 // keysThatMake returns the maps and lists of the values for each entry of which the chart makes an object of the same kind. Such a

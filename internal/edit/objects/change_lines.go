@@ -66,7 +66,7 @@ func (a *appChange) searchLines(ctx context.Context, wanted []wantedObject, shar
 	a.files.Texts = result.Edited
 	a.files.Overrides = a.Argo.OverridesOf(result, shared.scope)
 	for _, list := range result.Copied {
-		const format = "The patch of %s has a copy of %s, which no longer follows the base."
+		const format = "The patch of %s has a copy of %s, so later changes in the base have no effect on it."
 		a.files.Notes = append(a.files.Notes, fmt.Sprintf(format, a.objectName(list.Object), a.shownPath(list.Field[len(list.Field)-1:])))
 	}
 	for _, w := range wanted {
@@ -127,7 +127,7 @@ func (a *appChange) whyNoLine(ctx context.Context, w wantedObject, miss linesear
 	}
 	wanted := treediff.At(w.want.After, miss.Field)
 	if !treediff.IsAbsent(wanted) && !values.Equal(wanted, a.generatedNames(ctx).Written(wanted)) {
-		return "the value has the hash of a generated name, which Kustomize would not renew there; refer to the object, as with valueFrom or a volume"
+		return "the value has the hash of a generated name, which Kustomize would not update in this field; refer to the object, as with valueFrom or a volume"
 	}
 	return fmt.Sprintf("no line of %s gives it this value; %s, so edit that by hand", a.Argo.Source(), a.Argo.WhyNoLine())
 }
@@ -160,9 +160,9 @@ func (a *appChange) whyNotWritten(miss linesearch.Miss) string {
 	case a.repo.File != "":
 		return sets + ", but --file names another file"
 	case place.UnknownAppsOf != "":
-		return sets + " also for apps of the ApplicationSet " + place.UnknownAppsOf + " that git does not show"
+		return sets + " also for apps of the ApplicationSet " + place.UnknownAppsOf + " that cannot be listed from git"
 	case place.IsLower():
-		return sets + ", but it is not the app's own, so apps outside git may read it [" + appedit.RuleNotOwn + "]"
+		return sets + ", but the file is not specific to this app, so apps outside git may read it [" + appedit.RuleNotOwn + "]"
 	}
 	return phrase.Join("; ", sets+" for "+readers, place.IgnoreAdvice())
 }
@@ -197,7 +197,7 @@ func (w wantedObject) addedSecret() string {
 		value := treediff.At(w.want.After, field)
 		isOld := phrase.JSON(value) == phrase.JSON(treediff.At(w.want.Before, field)) || known.In(value)
 		if hit.Finding().Severity == finding.Error && (!isOld || added.In(value)) {
-			return w.app.shownPath(field) + " seems to be a secret, which git would hold in plaintext; refer to a Secret instead"
+			return w.app.shownPath(field) + " seems to be a secret, which would be committed in plaintext; refer to a Secret instead"
 		}
 	}
 	return ""

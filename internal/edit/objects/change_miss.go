@@ -22,7 +22,7 @@ import (
 // describeMiss explains to the user why the search found no edit for a field.
 func (a *appChange) describeMiss(w wantedObject, miss keysearch.Miss) appedit.MissedField {
 	missed := w.missed(miss.Field, "")
-	const isConstant = "the template prints this field as a constant, at "
+	const isConstant = "the template hard-codes this field, at "
 	switch {
 	case a.templateOf(miss.Object, miss.Field) != "":
 		missed.Reason = isConstant + miss.Place.String()
@@ -30,12 +30,12 @@ func (a *appChange) describeMiss(w wantedObject, miss keysearch.Miss) appedit.Mi
 	case miss.Switch != nil:
 		missed.Reason, missed.Next = a.describeSwitch(miss)
 	case errors.Is(miss.Err, keysearch.ErrTemplate):
-		missed.Reason = a.shownPath(miss.Key) + " reaches it, but " + miss.Err.Error() + "; change the keys that the template reads, or the template itself"
+		missed.Reason = a.shownPath(miss.Key) + " controls this field, but " + miss.Err.Error() + "; change the keys that the template reads, or the template itself"
 		missed.Next = a.command("edit", "--path "+finding.ShellQuote(a.shownPath(itempath.Of(itempath.Key(miss.Key)))))
 	case miss.Key != nil && miss.Err != nil:
-		missed.Reason = a.shownPath(miss.Key) + " reaches it, but " + causeOf(miss.Err)
+		missed.Reason = a.shownPath(miss.Key) + " controls this field, but " + causeOf(miss.Err)
 	case miss.Key != nil:
-		missed.Reason = a.shownPath(miss.Key) + " reaches it, but the chart does not give it this value"
+		missed.Reason = a.shownPath(miss.Key) + " controls this field, but the chart does not render the requested value"
 	case miss.Stopped:
 		missed.Reason = fmt.Sprintf("the search stopped after %d renders; change fewer fields at once", keysearch.MaxRenders)
 	case miss.Place.IsConstant:
@@ -95,7 +95,7 @@ func searchWord(field treediff.Path) string {
 // miss.Switch is the key of that boolean. It also returns the command to try next.
 func (a *appChange) describeSwitch(miss keysearch.Miss) (reason string, command finding.Advice) {
 	key := a.Detector.MaskPath(miss.Switch)
-	reason = fmt.Sprintf("no key reaches it while %s is %t", key, miss.IsOn)
+	reason = fmt.Sprintf("no key controls this field while %s is %t", key, miss.IsOn)
 	if miss.Instead == nil { // No other keys can be set instead, so suggest flipping the boolean.
 		return reason, a.command("values", valuesedit.SetFlag(key.Name(), !miss.IsOn))
 	}

@@ -125,9 +125,9 @@ func wantedInDraft(drafted [][]Target, shown []map[string]any, text []byte) (wan
 // errOtherObject returns the error for a saved object that the editor has not shown, or that the text has twice.
 func errOtherObject(followsAnother bool) error {
 	if followsAnother {
-		return finding.Errorf("the text has an object that it did not have; remove it, and add it with %s", finding.Command("kubectl apl apply", "-f", "FILE"))
+		return finding.Errorf("the edited text has a new object; remove it, and add it with %s", finding.Command("kubectl apl apply", "-f", "FILE"))
 	}
-	return errors.New("apiVersion, kind, name and namespace say which object this is; change them back")
+	return errors.New("apiVersion, kind, name and namespace identify the object; change them back")
 }
 
 // objectsToEdit is like inEachApp, but returns an error for an object whose source is never edited.
@@ -146,7 +146,7 @@ func (f *finder) objectsToEdit(ctx context.Context, name string) ([]Target, erro
 
 // changedLike returns the target with the changes that a user wants of the same object in another app.
 func (t Target) changedLike(other wantedObject) wantedObject {
-	refused := wantedObject{Target: t, refusal: finding.Prose("it differs from that of " + other.app.Name + " where the text changes it; edit it by itself")}
+	refused := wantedObject{Target: t, refusal: finding.Prose("the edited field has a different value in " + other.app.Name + "; edit this object separately")}
 	if other.replaced != nil {
 		return wantedObject{Target: t, want: t.wantAs(t.Object.Tree)} // The edit of the other object is refused.
 	}

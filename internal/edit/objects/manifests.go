@@ -167,7 +167,7 @@ func withLinesOfFile[T any](d savedDocument, read func(*values.Document) (T, err
 		var parsed *values.Document
 		parsed, err = appedit.ParseSaved(values.Parse, d.file, []byte(strings.Repeat("\n", before)+d.text))
 		if err == nil && parsed.MoreDocuments {
-			err = fmt.Errorf("%s: a second object follows without a line --- before it", d.place())
+			err = fmt.Errorf("%s: a second object follows without a --- separator", d.place())
 		}
 		if err == nil {
 			result, err = read(parsed)
@@ -209,7 +209,7 @@ func parseObjects(documents []savedDocument) (objects []savedObject, _ error) {
 		}
 		version := kubefields.NestedString(tree, "apiVersion")
 		if id.Kind == "" || id.Name == "" || version == "" {
-			return nil, fmt.Errorf("%s: this is no Kubernetes object; give it apiVersion, kind and metadata.name", d.place())
+			return nil, fmt.Errorf("%s: this is not a Kubernetes object; give it apiVersion, kind and metadata.name", d.place())
 		}
 		id.Group = schema.FromAPIVersionAndKind(version, id.Kind).Group
 		objects = append(objects, savedObject{savedDocument: d, Object: manifest.Object{ID: id, Tree: tree}})

@@ -38,7 +38,7 @@ func (r *renderedApp) masked(ctx context.Context, o manifest.Object) (map[string
 	}
 	concealed, isMap := fields.Conceal(o.ID, nil, o.Tree).(map[string]any)
 	if !isMap {
-		return nil, finding.Errorf("a %s of %s depends on a secret or a random value as a whole; use %s",
+		return nil, finding.Errorf("a %s of %s is generated entirely from a secret or a random value; use %s",
 			o.ID.Kind, r.Name, finding.Command("kubectl apl values"))
 	}
 	// Then mask by content: the texts of secrets in any other field.
@@ -54,7 +54,7 @@ func (r *renderedApp) maskedAsExported(ctx context.Context, o manifest.Object) (
 	exported, isExported := r.export(ctx, o.ID)
 	masked, isMap := exported.WithMasks(o.Tree).(map[string]any)
 	if !isExported || !isMap {
-		return nil, finding.Errorf("a %s of %s may have secrets that cannot be found; see why with %s",
+		return nil, finding.Errorf("a %s of %s may contain secrets that cannot be masked; see why with %s",
 			o.ID.Kind, r.Name, finding.Command("kubectl apl render", r.Argo.Pair.Name()))
 	}
 	r.maskedObjects[o.ID] = masked
@@ -75,7 +75,7 @@ func (r *renderedApp) shown(ctx context.Context, o manifest.Object) (map[string]
 	}
 	shown, isMap := exported.WithMasks(masked).(map[string]any)
 	if !isMap {
-		return nil, finding.Errorf("a %s of %s depends on a secret as a whole; use %s", o.ID.Kind, r.Name, finding.Command("kubectl apl values"))
+		return nil, finding.Errorf("a %s of %s is generated entirely from a secret; use %s", o.ID.Kind, r.Name, finding.Command("kubectl apl values"))
 	}
 	return shown, nil
 }

@@ -87,7 +87,7 @@ func (t Target) patchedBy(ctx context.Context, patch objectpatch.Patch) (wantedO
 		return wantedObject{Target: t, refusal: ofSecret()}, nil
 	}
 	if t.isIndirect {
-		return wantedObject{}, errors.New("it only makes the object that you named, whose fields have other paths; name it instead, with a patch of its own fields")
+		return wantedObject{}, errors.New("this resource generates the object that you named, and has different field paths; patch this resource instead")
 	}
 	after, err := patch.Apply(t.Object.Tree)
 	if err != nil {
@@ -95,7 +95,7 @@ func (t Target) patchedBy(ctx context.Context, patch objectpatch.Patch) (wantedO
 	}
 	t.restoreName(after)
 	if !isSameObject(t.Object.Tree, after) {
-		return wantedObject{}, errors.New("apiVersion, kind, name and namespace say which object this is; leave them out of the patch")
+		return wantedObject{}, errors.New("apiVersion, kind, name and namespace identify the object; leave them out of the patch")
 	}
 	wanted := t.wantedExactly(after)
 	wanted.isMerged = patch.LeavesOrderOpen()
@@ -136,7 +136,7 @@ func (t Target) checkMasks(ctx context.Context, patch objectpatch.Patch) error {
 	}
 	for _, change := range treediff.Changes(shown, patched) {
 		if keysearch.HasMask(change.After) {
-			return fmt.Errorf("%s would get the mask %s, or a value that it stands for; refer to a Secret instead", itempath.String(change.Path), urlmask.Mask)
+			return fmt.Errorf("%s would get the mask %s, or a masked value; refer to a Secret instead", itempath.String(change.Path), urlmask.Mask)
 		}
 	}
 	return nil

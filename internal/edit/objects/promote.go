@@ -17,7 +17,7 @@ import (
 )
 
 // typeImage is the way out if a container cannot be promoted.
-const typeImage = "type the image as CONTAINER=IMAGE in place of --from"
+const typeImage = "specify the image as CONTAINER=IMAGE in place of --from"
 
 // Promote is like Set for set image. Each container of the targets gets the tag and the digest that its partner has in the app
 // request.From. The request has no Change.
@@ -62,7 +62,7 @@ func (r SetRequest) evaluatePromotion(ctx context.Context, repo appedit.Repo) (p
 		}
 	}
 	if len(p.paired) == 0 {
-		reason := "no container has a partner in " + p.source.name + "; check --from, or " + typeImage
+		reason := "no container has a match in " + p.source.name + "; check --from, or " + typeImage
 		p.missed = append(p.missed, appedit.MissedField{App: p.targets[0].app.Name, Reason: reason})
 	}
 	if p.finder.wholeApps != nil && r.Namespace == "" {
@@ -132,7 +132,7 @@ func (p *promoter) addApp(ctx context.Context, whole promotion.App, targets []Ta
 		own := group.Where(pairs, func(pair promotion.Pair) bool { return pair.Target.Workload == t.Object.ID })
 		lacksImages := len(own) == 0 || slices.ContainsFunc(t.parts, func(part string) bool { return part != "" })
 		if lacksImages && !t.isImplied {
-			return fmt.Errorf("%s has no image that --from can pair; name a workload, or %s", t.Name(), typeImage)
+			return fmt.Errorf("%s has no image that --from can match; name a workload, or %s", t.Name(), typeImage)
 		}
 		if err := p.addWorkload(t, own, mayHave); err != nil {
 			return err

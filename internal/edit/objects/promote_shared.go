@@ -32,12 +32,12 @@ func changeOnlyImages(ctx context.Context, repo appedit.Repo, wanted []wantedObj
 	}
 	for _, a := range apps { // This comes before the error, since the proof fails if one entry was given two tags.
 		if unwanted := a.unwantedImages(wanted); unwanted != nil {
-			const format = "the same key or line would give a wrong tag to %s; first give that image a key or a line of its own, with values --set or by hand"
+			const format = "the same key or line would give a wrong tag to %s; first give that image a separate key or line, with values --set or by hand"
 			a.giveUp(fmt.Sprintf(format, phrase.List(unwanted, maxChoices)))
 			isOutdated = true
 		}
 		if key := a.keyBesideVersions(); key != "" {
-			a.giveUp("the chart makes the tag from " + key + " too, which is no version, and which other fields can read; " + typeImage)
+			a.giveUp("the chart also builds the tag from " + key + ", which is not a version and may be used by other fields; " + typeImage)
 			isOutdated = true
 		}
 	}
@@ -105,7 +105,7 @@ func splitNotes(images []appedit.PromotedImage, changed []appedit.ObjectName) []
 		for _, other := range images {
 			isSplit := missed.App == other.App && missed.Before == other.Before && missed.After != other.After
 			if isSplit && !slices.Contains(changed, missed.ObjectName) {
-				const format = "%s in %s and %s in %s have one image today. To get different tags, each needs its own key or line."
+				const format = "%s in %s and %s in %s currently share one image setting. To get different tags, each needs its own key or line."
 				return []string{fmt.Sprintf(format, missed.Container, missed.Object, other.Container, other.Object)}
 			}
 		}

@@ -58,7 +58,7 @@ func readImageSource(ctx context.Context, repo appedit.Repo, name string) (*imag
 	}
 	applications = group.Once(applications)
 	if len(applications) > 1 {
-		return nil, fmt.Errorf("%q fits %d apps; name one of %s", name, len(applications), phrase.List(applications, maxChoices))
+		return nil, fmt.Errorf("%q matches %d apps; name one of %s", name, len(applications), phrase.List(applications, maxChoices))
 	}
 	source := &imageSource{name: applications[0], application: applications[0]}
 	if len(refs) == 1 {
@@ -105,12 +105,12 @@ func (s *imageSource) checkBranch(ctx context.Context, target *renderedApp) erro
 	}
 	if s.past != nil && s.past.NameToday != target.Argo.Pair.Name() {
 		if branch := s.past.BranchApartFrom(ctx, target.Argo.Pair); branch != "" {
-			return fmt.Errorf("%s follows the branch %s, which lacks that commit; name one of its commits after the @", s.application, branch)
+			return fmt.Errorf("%s tracks the branch %s, which does not contain that commit; name one of its commits after the @", s.application, branch)
 		}
 	}
 	for _, r := range group.Where(s.apps, func(r *renderedApp) bool { return r.Argo != nil }) {
 		if branch := r.Argo.Pair.BranchApartFrom(ctx, target.Argo.Pair); branch != "" {
-			return fmt.Errorf("%s follows the branch %s, so the work tree does not show its images; pass --from %s", s.name, branch, r.Argo.Pair.NameOnBranch(ctx, branch))
+			return fmt.Errorf("%s tracks the branch %s, so the work tree does not show its images; pass --from %s", s.name, branch, r.Argo.Pair.NameOnBranch(ctx, branch))
 		}
 	}
 	return nil
@@ -134,19 +134,19 @@ func (s *imageSource) whyNotCopied(pair promotion.Pair) string {
 	_, isValid := workload.ParseImage(pair.Promoted().String())
 	switch {
 	case pair.Uncertainty != "":
-		return fmt.Sprintf("has no certain partner in %s, since %s: %s", s.name, pair.Uncertainty, s.list(pair.Partners))
+		return fmt.Sprintf("has no clear match in %s, since %s: %s", s.name, pair.Uncertainty, s.list(pair.Partners))
 	case version == "": // That is mostly the placeholder of a base, and the target would run the tag latest.
-		return fmt.Sprintf("has a partner without a valid tag or digest in %s: %s", s.name, s.list(pair.Partners))
+		return fmt.Sprintf("matches a container without a valid tag or digest in %s: %s", s.name, s.list(pair.Partners))
 	case s.hide(version) != version:
-		return "has a partner whose tag is a secret of " + s.name
+		return "matches a container whose tag is a secret value of " + s.name
 	case s.hide(pair.Promoted().Name) != pair.Promoted().Name && pair.Promoted().Name != pair.Target.Image.Name:
-		return "had an image whose name is a secret of " + s.name
+		return "had an image whose name is a secret value of " + s.name
 	case pair.WordOfSource != "":
-		return fmt.Sprintf("has a partner whose tag names %s, so that build is for %s: %s", pair.WordOfSource, s.name, s.list(pair.Partners))
+		return fmt.Sprintf("matches a container whose tag contains %s, so that build is specific to %s: %s", pair.WordOfSource, s.name, s.list(pair.Partners))
 	case pair.NeedsDigest() && pair.Target.Image.Digest != "":
-		return fmt.Sprintf("would lose its digest, since its partner in %s has none: %s", s.name, s.list(pair.Partners))
+		return fmt.Sprintf("would lose its digest, since the matching container in %s has none: %s", s.name, s.list(pair.Partners))
 	case pair.NeedsDigest():
-		return fmt.Sprintf("has a partner in %s without a digest, whose tag can move or is a placeholder: %s", s.name, s.list(pair.Partners))
+		return fmt.Sprintf("matches a container in %s that has no digest, and a mutable or placeholder tag: %s", s.name, s.list(pair.Partners))
 	case !isValid:
 		return "has no valid image to put the tag on"
 	}

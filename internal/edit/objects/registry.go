@@ -100,7 +100,7 @@ func onlyMovesTo(mirrors workload.Mirrors) func(before, after map[string]any) er
 			isAllowed[mirrors.Move(image)] = true
 		}
 		if slices.ContainsFunc(imagesOf(after), func(image string) bool { return !isAllowed[image] }) {
-			return errors.New("it would also give another image a name that is not at its mirror")
+			return errors.New("it would also change another image to a name outside that image's mirror")
 		}
 		return nil
 	}

@@ -59,7 +59,7 @@ func renderApp(ctx context.Context, repo appedit.Repo, a appedit.App) (*rendered
 		return renderWithoutChart(ctx, repo, a)
 	}
 	if fields := render.InlineValues(a.Source); len(fields) > 0 {
-		return nil, finding.Errorf("helm.%s in its Application wins over the value files; run %s", fields[0], finding.Command("kubectl apl validate"))
+		return nil, finding.Errorf("helm.%s in its Application overrides the value files; run %s", fields[0], finding.Command("kubectl apl validate"))
 	}
 	release := a.Release()
 	release.Engine.Parsed = &helmengine.Parsed{}

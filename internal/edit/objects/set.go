@@ -85,7 +85,7 @@ func (r SetRequest) evaluateSet(ctx context.Context, repo appedit.Repo) (e evalu
 		return e, errors.New(e.missed[0].Reason)
 	}
 	if unknown := e.finder.unknownKinds(); len(e.targets) == 0 && unknown != nil {
-		return e, finding.Errorf("there is no workload of a known kind, but pod settings in a custom resource; run %s",
+		return e, finding.Errorf("no workload of a known kind was found, but a custom resource has pod settings; run %s",
 			finding.Command("kubectl apl edit", unknown[0].Object))
 	}
 	return e, err
@@ -183,7 +183,7 @@ func (t Target) changedBy(change workload.Change) (wantedObject, error) {
 		return wantedObject{Target: t, refusal: ofSecret()}, nil
 	}
 	if t.isSparedBy(change) {
-		return wantedObject{}, fmt.Errorf("%s belongs on every node, and nothing else has the field; to change it anyway, name it as the target", t.Name())
+		return wantedObject{}, fmt.Errorf("%s is meant to run on every node, and no other workload has the field; to change it anyway, name it as the target", t.Name())
 	}
 	after, err := change.Wanted(t.Object, t.parts...)
 	if err != nil {
@@ -197,7 +197,7 @@ func (t Target) changedBy(change workload.Change) (wantedObject, error) {
 		return wantedObject{}, finding.Errorf("%s", wanted.refusal)
 	}
 	if name := secretAmong(t.app.Detector, change.Literals); name != "" {
-		wanted.refusal = finding.Prose(name + " seems to be a secret, which git would hold in plaintext; put it into a Secret, and use --from-secret " + name + "=SECRET/KEY")
+		wanted.refusal = finding.Prose(name + " seems to be a secret, which would be committed in plaintext; put it into a Secret, and use --from-secret " + name + "=SECRET/KEY")
 	}
 	return wanted, nil
 }

@@ -122,7 +122,7 @@ func refuseInheritedRemoval(change workload.Change, w wantedObject) wantedObject
 			if w.app.Argo != nil { // Each environment can have a ConfigMap of that name.
 				command = command.With("--app", w.app.Name)
 			}
-			w.refusal = finding.Advicef("it takes %s from a ConfigMap; remove it there, with %s", v.Variable, command).Map(w.app.hide)
+			w.refusal = finding.Advicef("it reads %s from a ConfigMap; remove it there, with %s", v.Variable, command).Map(w.app.hide)
 		}
 	}
 	return w
@@ -135,7 +135,7 @@ func inheritedNotes(ctx context.Context, change workload.Change, workloads []wan
 			if w.isOnlyReaderOf(ctx, v.ConfigMap) {
 				notes = append(notes, w.inheritedNote(v))
 			} else {
-				notes = append(notes, w.inheritedNote(v, "which others read too"))
+				notes = append(notes, w.inheritedNote(v, "which other workloads also read"))
 			}
 		}
 	}
@@ -144,12 +144,12 @@ func inheritedNotes(ctx context.Context, change workload.Change, workloads []wan
 
 // inheritedNote returns the sentence that names the ConfigMap of a variable, with further clauses about that ConfigMap.
 func (t Target) inheritedNote(v workload.Inherited, more ...string) string {
-	clauses := append([]string{fmt.Sprintf("%s takes %s from configmap/%s", t.Name(), v.Variable, v.ConfigMap)}, more...)
+	clauses := append([]string{fmt.Sprintf("%s reads %s from configmap/%s", t.Name(), v.Variable, v.ConfigMap)}, more...)
 	if v.IsHidden {
 		clauses[0] += " from now on"
 	}
 	if v.MayBeOverridden {
-		clauses = append(clauses, "unless a later source of its envFrom has that name")
+		clauses = append(clauses, "unless a later envFrom entry sets the same variable")
 	}
 	return t.app.hide(strings.Join(clauses, ", ") + ".")
 }

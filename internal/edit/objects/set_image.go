@@ -143,7 +143,7 @@ func passedOnNotes(retags []workload.Retag, targets []Target) (notes []string) {
 		for _, text := range syncrisk.PassedImages(t.Object.Tree) {
 			image, _ := workload.ParseImage(text)
 			if slices.ContainsFunc(retags, func(retag workload.Retag) bool { return retag.Matches(image) && retag.Apply(image) != image }) {
-				const format = "%s of %s also names %s in an argument or a variable, which stays."
+				const format = "%s of %s also refers to %s in an argument or an environment variable, which is not changed."
 				notes = append(notes, fmt.Sprintf(format, t.Name(), t.app.Name, image.Repository()))
 			}
 		}

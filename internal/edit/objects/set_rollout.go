@@ -19,7 +19,7 @@ func withPodTemplates(targets []Target) ([]Target, error) {
 		}
 		source, isRendered := t.podTemplate()
 		if !isRendered {
-			return nil, fmt.Errorf("%s takes the template of its pods from %s, which %s does not render; name that workload, and its app",
+			return nil, fmt.Errorf("%s gets its pod template from %s, which %s does not render; specify that workload and its app",
 				t.Name(), t.app.hide(name), t.app.Name)
 		}
 		targets[i] = source
@@ -55,7 +55,7 @@ func (t Target) whyNotScaled(wanted map[string]any) finding.Advice {
 		if t.app.Argo != nil { // Each environment can have a Rollout of that name.
 			command = command.With("--app", t.app.Name)
 		}
-		return finding.Advicef("%s runs its pods, and only takes the template from it; run %s", rollout.Name(), command).Map(t.app.hide)
+		return finding.Advicef("%s manages the pods, and uses this workload only as a template; run %s", rollout.Name(), command).Map(t.app.hide)
 	}
 	return ""
 }

@@ -46,7 +46,7 @@ func ambiguous(text string, found []Target) error {
 		}
 		choices = append(choices, fmt.Sprintf("%s -n %s (%s)", name, t.namespace(), t.app.Name))
 	}
-	return fmt.Errorf("%s names %d objects; use one of %s", text, len(found), phrase.List(choices, maxChoices))
+	return fmt.Errorf("%s matches %d objects; use one of %s", text, len(found), phrase.List(choices, maxChoices))
 }
 
 // notFound returns the error for a name that fits none of the known objects. It suggests a similar object or app, unless the

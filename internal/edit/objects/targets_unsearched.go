@@ -146,7 +146,7 @@ func (e unsearchedError) Advice() finding.Advice {
 		return finding.Advicef("%s, and %s could not be searched: %v", missed, count, first.app.Argo.Pair.After.OtherURL())
 	case usesPlugin:
 		if len(e.apps) > 1 {
-			return finding.Advicef("%s, and %s use a plugin, whose values are not known here; edit the files of yours by hand", missed, count)
+			return finding.Advicef("%s, and %s use a plugin, whose values are not known here; edit your app's files by hand", missed, count)
 		}
 		const format = "%s, and %s uses a plugin, whose values are not known here; edit its files in %s by hand"
 		return finding.Advicef(format, missed, first.app.Name, first.app.Argo.Input.Path)

@@ -65,7 +65,7 @@ func changeExactly(ctx context.Context, repo appedit.Repo, searched []*appChange
 	}
 	for _, a := range apps {
 		if id, isStray := a.Stray(a.today, a.editedBy(searched)); isStray {
-			request.missed = append(request.missed, a.missed(id, nil, "no edit of the app's files gives exactly the earlier object"))
+			request.missed = append(request.missed, a.missed(id, nil, "no edit of the app's files restores the earlier object exactly"))
 		}
 	}
 	if len(request.missed) > 0 {
@@ -95,7 +95,7 @@ func (r UndoRequest) evaluate(ctx context.Context, repo appedit.Repo) (e evaluat
 		}
 		wanted := a.wantedObjects()
 		if count := countFields(wanted); count > keysearch.MaxFields {
-			e.missed = append(e.missed, appedit.MissedField{App: a.name, Reason: fmt.Sprintf("the commit changes %d fields, and an edit at most %d", count, keysearch.MaxFields)})
+			e.missed = append(e.missed, appedit.MissedField{App: a.name, Reason: fmt.Sprintf("the commit changes %d fields, but an edit is limited to %d", count, keysearch.MaxFields)})
 		}
 		e.wanted = append(e.wanted, wanted...)
 	}
@@ -116,7 +116,7 @@ func (f *finder) undoing(ctx context.Context, change objecthistory.AppChange) (a
 	}
 	refs, err := f.repo.Named(change.App, "")
 	if err != nil {
-		return a, "the app is gone, or has another name now"
+		return a, "the app has been removed or renamed"
 	}
 	a.name = change.App
 	a.sources, err = f.sourcesOf(ctx, refs)
@@ -153,7 +153,7 @@ func (a undoing) wantedObjects() (wanted []wantedObject) {
 // restoredTo returns the target with its earlier values.
 func (t Target) restoredTo(w objecthistory.Wanted) wantedObject {
 	if t.isSecret() {
-		return wantedObject{Target: t, refusal: "no edit writes a Secret"}
+		return wantedObject{Target: t, refusal: "Secrets cannot be edited"}
 	}
 	after := w.Tree
 	if t.app.Chart != nil || len(t.app.KustomizedCharts()) > 0 {

@@ -126,7 +126,7 @@ func (w wantedObject) missedAsMasked(field treediff.Path) appedit.MissedField {
 	helm := slices.IndexFunc(field, func(step treediff.Step) bool { return step.Key == "helm" })
 	isInlineValue := helm >= 0 && slices.Contains([]string{"values", "valuesObject", "parameters"}, keyAt(field, helm+1))
 	if isInlineValue && w.Object.ID.Kind == argocd.Kind {
-		return w.missed(field, "only the child app's chart tells which inline values are secrets; change them in that app, with kubectl apl values")
+		return w.missed(field, "the inline values of a child app may contain secrets; change them in that app, with kubectl apl values")
 	}
 	if text, _ := treediff.At(w.Object.Tree, field).(string); strings.Contains(strings.TrimSpace(text), "\n") {
 		return w.missed(field, "a line of this text is a secret, or is random; change its other lines with kubectl apl edit, or refer to a Secret")

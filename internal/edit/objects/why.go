@@ -122,7 +122,7 @@ func (t Target) noteAutoscaler(result *FieldOrigin) {
 		if autoscaler.namespace() != t.namespace() || scale.Scaling != workload.ScalingAutoscaler {
 			continue
 		}
-		result.Notes = append(result.Notes, "In the cluster, the autoscaler "+autoscaler.Name()+" sets the replicas, so change its bounds.")
+		result.Notes = append(result.Notes, "In the cluster, the autoscaler "+autoscaler.Name()+" sets the replicas, so change its minimum and maximum.")
 		result.Next = finding.Command("kubectl apl why", autoscaler.Name(), workload.MinimumField(autoscaler.Object.ID), "--app", t.app.Name)
 		for i := range result.Keys {
 			result.Keys[i].Command = ""

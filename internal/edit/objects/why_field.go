@@ -190,7 +190,7 @@ func (f fieldFinder) inPod(path treediff.Path) (treediff.Path, error) {
 		case isFirst && f.layout.IsOperated():
 			return f.inContainer(f.layout.DefaultContainer(), inContainer)
 		case f.layout.IsOperated():
-			return nil, fmt.Errorf("an operator decides on the order of its containers; name one, as in spec.containers[name=%s]", f.layout.DefaultContainer())
+			return nil, fmt.Errorf("an operator determines the order of its containers; name one, as in spec.containers[name=%s]", f.layout.DefaultContainer())
 		}
 	}
 	keys := itempath.Key(path)

@@ -77,5 +77,5 @@ func (t Target) ambiguousField(ctx context.Context, typed treediff.Path, fields 
 	for _, field := range fields {
 		choices = append(choices, finding.ShellQuote(hidden.Path(field)))
 	}
-	return fmt.Errorf("%s names %d fields of %s; use one of %s", hidden.Path(typed), len(fields), t.Name(), phrase.List(choices, maxChoices))
+	return fmt.Errorf("%s matches %d fields of %s; use one of %s", hidden.Path(typed), len(fields), t.Name(), phrase.List(choices, maxChoices))
 }

@@ -55,7 +55,7 @@ func (t Target) whyVariable(ctx context.Context, name string) (*FieldOrigin, err
 	if err != nil {
 		return nil, err
 	}
-	result.Notes = append(result.Notes, "It may be a variable from envFrom, which names a Secret, or a ConfigMap that this app lacks.")
+	result.Notes = append(result.Notes, "The variable may come from envFrom, which refers to a Secret or to a ConfigMap outside this app.")
 	return result, nil
 }
 

@@ -121,7 +121,7 @@ func (m matcher) pairWithGone(target Container, name plainName, gone []Container
 	case len(inWorkload) > 0:
 		return m.pairByName(target, inWorkload)
 	case len(candidates) > 0 && !allHaveVersion(candidates, target.Image.Version()):
-		return Pair{Target: target, Partners: candidates, Uncertainty: "a workload with its image is gone, and may have been renamed"}
+		return Pair{Target: target, Partners: candidates, Uncertainty: "a workload with this image no longer exists, and may have been renamed"}
 	}
 	return Pair{Target: target}
 }
@@ -131,7 +131,7 @@ func (m matcher) pairByName(target Container, partners []Container) Pair {
 	pair := Pair{Target: target, Partners: partners}
 	switch {
 	case len(m.withImageOf(target, partners)) < len(partners):
-		pair.Uncertainty = "the same container runs another image there"
+		pair.Uncertainty = "the same container runs a different image there"
 	case !haveOneVersion(partners):
 		pair.Uncertainty = "several workloads of that name have different tags or digests"
 	}
@@ -159,7 +159,7 @@ func (m matcher) pairByImage(target Container, unpaired []Container) Pair {
 		pair.Partners = renamed
 	}
 	if pair.Differs() {
-		pair.Uncertainty = "no workload has its name there, and the image alone does not tell which one it is"
+		pair.Uncertainty = "no workload there has the same name, and the image does not identify one"
 	}
 	return pair
 }

@@ -163,7 +163,7 @@ func (r Request) chooseInAddOns(ctx context.Context) (*objecthistory.Undo, error
 			return later, err
 		}
 		if later != nil {
-			const format = "commit %.10s has merged changes of overrides and of add-ons; choose a commit with --commit, as %s lists them"
+			const format = "commit %.10s merges changes to both overrides and add-ons; choose a commit with --commit (%s lists them)"
 			return nil, finding.Errorf(format, later.Commit.ID, finding.Command("kubectl apl history"))
 		}
 	}
@@ -192,7 +192,7 @@ func (r Request) whyNotLast(chosen string) func(context.Context, string) (string
 		if err != nil || newer == "" {
 			return "", err
 		}
-		return fmt.Sprintf("the undo is no longer that of the last change, which is %.10s", newer), nil
+		return fmt.Sprintf("the last change is now a newer commit, %.10s", newer), nil
 	}
 }
 

@@ -65,7 +65,7 @@ func (e editor) checkUnfinished(ctx context.Context) error {
 	if err != nil || why == "" {
 		return err
 	}
-	const format = "commit %.10s of an earlier run was not pushed, because %s; take it back with %s, or publish it with %s"
+	const format = "commit %.10s of an earlier run was not pushed, because %s; revert it with %s, or publish it with %s"
 	back := finding.Git(e.dir, "revert", fmt.Sprintf("%.10s", e.DoneBy))
 	return objecthistory.NotLastError{Cause: finding.Errorf(format, e.DoneBy, why, back, e.Retry.With("--push"))}
 }
@@ -97,7 +97,7 @@ func (e editor) refuseConflict(ctx context.Context, c conflict) error {
 		by = fmt.Sprintf("the later commit %.10s", c.commit)
 	}
 	c.Reason = by + " has changed it again [" + RuleOverwrites + "]"
-	next := "see what it takes to undo the later commit first: " + e.change.command(c.commit)
+	next := "preview an undo of the later commit first: " + e.change.command(c.commit)
 	if c.commit == "" {
 		next = "see the later change, and the earlier value: " + finding.Command("kubectl apl history", c.App)
 	}

@@ -52,13 +52,13 @@ func (e editor) editObjects(ctx context.Context) error {
 		return err
 	}
 	if len(undo.LeftOut) > 0 {
-		e.caution("Nothing is taken back in " + phrase.List(undo.LeftOut, few) + ".")
+		e.caution("Nothing is reverted in " + phrase.List(undo.LeftOut, few) + ".")
 	}
 	if err := e.revertFiles(ctx, chosen); err != nil {
 		return err
 	}
 	if image := undo.MovingImage(ctx); image != "" && e.Changed() != nil {
-		e.caution("The tag of " + image + " can move, so it may no longer name the earlier build.")
+		e.caution("The tag of " + image + " is mutable, so it may no longer point to the earlier build.")
 	}
 	return nil
 }
@@ -126,7 +126,7 @@ func (e editor) revertFiles(ctx context.Context, f files) error {
 		return e.stopAtField(ctx, outcome)
 	case stepIneffective:
 		missed := appedit.MissedField{App: outcome.App, Reason: "a revert does not restore " + outcome.App + ", because later commits set the same fields elsewhere"}
-		return e.refuse(ctx, missed, "take it back in that app first: "+valuehistory.UndoCommand(e.Commit, []string{outcome.App}))
+		return e.refuse(ctx, missed, "revert it in that app first: "+valuehistory.UndoCommand(e.Commit, []string{outcome.App}))
 	case stepOnlySearch:
 		return e.revertFiles(ctx, files{shared: f.shared})
 	}
@@ -237,12 +237,12 @@ func (e editor) search(ctx context.Context, revert appedit.Revert, outcomes []ob
 	e.Refusal = causeOf(e.Edits)
 	if e.Refusal != "" {
 		e.NeedsAllApps = true
-		e.Next = []finding.Advice{"see what it takes to undo the whole commit, in all apps: " + e.forAllApps()}
+		e.Next = []finding.Advice{"preview an undo of the whole commit, in all apps: " + e.forAllApps()}
 		return nil
 	}
 	staying := group.Where(shared, func(file string) bool { return !e.Writes(file) })
 	if len(staying) > 0 && e.repo.File == "" {
-		e.caution("The commit's lines stay in " + phrase.List(staying, few) + ", for the other apps.")
+		e.caution("The commit's changes stay in " + phrase.List(staying, few) + ", because other apps use them.")
 	}
 	return nil
 }
@@ -254,7 +254,7 @@ func (e editor) cautionOfLaterValues(outcomes []objecthistory.Outcome) {
 		apps = append(apps, o.App)
 	}
 	if apps != nil {
-		e.caution("In " + phrase.List(apps, few) + ", a field has the value of a later commit, and not its earlier one.")
+		e.caution("In " + phrase.List(apps, few) + ", a field keeps the value from a later commit, and is not reverted.")
 	}
 }
 
@@ -299,8 +299,8 @@ func (e editor) leaveToGit(ctx context.Context, file string) error {
 	if undo.Step.IsMerge() {
 		revert = revert.With("-m", "1")
 	}
-	missed := appedit.MissedField{App: undo.Apps[0].App, Field: file, Reason: "only git restores a link, a submodule, a file's mode or its own settings"}
+	missed := appedit.MissedField{App: undo.Apps[0].App, Field: file, Reason: "only git revert can restore a symbolic link, a submodule, a file mode or git's own settings"}
 	return e.refuse(ctx, missed,
-		"take back the whole commit: "+revert.With(fmt.Sprintf("%.10s", e.Commit)),
-		"check that before you push: "+finding.Command("kubectl apl diff", "--base", "HEAD~1", "--fail-on", "harm"))
+		"revert the whole commit: "+revert.With(fmt.Sprintf("%.10s", e.Commit)),
+		"check the revert before you push: "+finding.Command("kubectl apl diff", "--base", "HEAD~1", "--fail-on", "harm"))
 }

@@ -25,18 +25,18 @@ func Try(ctx context.Context, clone *gitlog.Repo, last *objecthistory.Undo, opti
 	c := change{clone: clone, objects: last}
 	result, err := c.prepare(ctx, options)
 	if err != nil {
-		return WayBack{Command: c.command(last.Commit.ID), Note: "That only shows the undo, which could not be tried here."}
+		return WayBack{Command: c.command(last.Commit.ID), Note: "This command only previews the undo, which could not be checked here."}
 	}
 	defer result.Close()
 	switch d := decision.Decide(decision.Writer{}, result.Brought()...); {
 	case result.NeedsAllApps:
-		return WayBack{Command: valuehistory.UndoCommand(result.Commit, nil), Note: "That only shows the undo of the whole commit, which can change other apps too."}
+		return WayBack{Command: valuehistory.UndoCommand(result.Commit, nil), Note: "This command only previews the undo of the whole commit, which can change other apps too."}
 	case d.Answer == decision.Refuse && decision.ClassOf(d.Causes[0]) == rules.Unchecked:
-		return WayBack{Command: result.Retry, Note: "That only shows the undo, since " + d.Causes[0].Message + "."}
+		return WayBack{Command: result.Retry, Note: "This command only previews the undo, because " + d.Causes[0].Message + "."}
 	case result.Refused(), d.Answer == decision.Refuse:
-		return WayBack{Note: "The last change cannot be taken back as it is, and undo says why."}
+		return WayBack{Note: "The last change cannot be reverted automatically. Run undo to see why."}
 	case d.Answer == decision.Ask:
-		return WayBack{Command: result.Retry, Note: "That only shows the undo, which needs a consent: " + d.Causes[0].Message + "."}
+		return WayBack{Command: result.Retry, Note: "This command only previews the undo, which needs your confirmation: " + d.Causes[0].Message + "."}
 	}
 	return WayBack{Command: result.Retry.With("--write"), Note: result.Caution, Writes: true}
 }

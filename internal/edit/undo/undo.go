@@ -96,7 +96,7 @@ func Prepare(ctx context.Context, request Request) (*Result, error) {
 	revertsAnUndo := c.overrides != nil && c.overrides.BringsBack != ""
 	asksFirst := revertsAnUndo && request.Commit == "" && request.Confirm != nil
 	if asksFirst {
-		if err := request.Confirm(ctx, "The last change was an undo. Bring back the change of "+c.overrides.BringsBack+"? [y/N]"); err != nil {
+		if err := request.Confirm(ctx, "The last change was an undo. Reapply the change of "+c.overrides.BringsBack+"? [y/N]"); err != nil {
 			return nil, fmt.Errorf("%w; nothing was written", err)
 		}
 	}
@@ -128,17 +128,17 @@ func (c change) describe(request appedit.EditRequest) *Result {
 	r.Request.WhyNotMeant = c.whyNotMeant
 	if r.DoneBy != "" {
 		r.Redo = c.command(r.DoneBy)
-		r.Preface = fmt.Sprintf("Commit %.10s takes back %s already.", r.DoneBy, commit.ID)
-		r.Unchanged = fmt.Sprintf("Nothing to do: commit %.10s takes back %s already.", r.DoneBy, commit.ID)
+		r.Preface = fmt.Sprintf("Commit %.10s already reverts %s.", r.DoneBy, commit.ID)
+		r.Unchanged = fmt.Sprintf("Nothing to do: commit %.10s already reverts %s.", r.DoneBy, commit.ID)
 		return r
 	}
 	r.Request.Reason, r.Request.Mark = messageOf(request.Reason, commit.Subject, mark)
-	r.Preface = fmt.Sprintf("This takes back %.10s by %s: %s", commit.ID, commit.Author, commit.Subject)
+	r.Preface = fmt.Sprintf("This reverts %.10s by %s: %s", commit.ID, commit.Author, commit.Subject)
 	if undone := c.bringsBack(); undone != "" {
-		r.Caution = "This takes back an undo, so the change of " + undone + " comes back."
+		r.Caution = "This reverts an undo, so the change of " + undone + " is reapplied."
 	}
 	if c.objects != nil {
-		const format = "Nothing to do: the fields that %.10s has changed in %s have their earlier values."
+		const format = "Nothing to do: the fields that %.10s has changed in %s already have their earlier values."
 		r.Unchanged = fmt.Sprintf(format, commit.ID, phrase.List(c.objects.Names(), few))
 	}
 	return r

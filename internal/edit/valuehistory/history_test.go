@@ -267,7 +267,7 @@ func TestUndoOfAnOverrideThatRepeatsTheManagedValue(t *testing.T) {
 	if want := "git revert " + id[:10]; entries[0].Undo.String() != want {
 		t.Errorf("values --set would do nothing, so want %q; got %q", want, entries[0].Undo)
 	}
-	if e := entries[1]; e.Undo.String() != "kubectl apl values shop/web --set c=2 --write" || !strings.Contains(e.UndoNote, "restores no override") {
+	if e := entries[1]; e.Undo.String() != "kubectl apl values shop/web --set c=2 --write" || !strings.Contains(e.UndoNote, "are not restored") {
 		t.Errorf("want only c, and a note on b; got %q, %q", e.Undo, e.UndoNote)
 	}
 }

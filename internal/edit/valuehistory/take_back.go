@@ -163,7 +163,7 @@ func (f undoFinder) newest(ctx context.Context, edits []*commit) (*Undo, error) 
 		return nil, err
 	}
 	if merged := byMerges[0]; merged.ID != newest.ID {
-		return nil, finding.Errorf("commit %.10s is the newest change of overrides, but %.10s was merged after it; choose one with --commit, as %s lists them",
+		return nil, finding.Errorf("commit %.10s is the newest change of overrides, but %.10s was merged after it; choose one with --commit (%s lists them)",
 			newest.ID, merged.ID, finding.Command("kubectl apl history"))
 	}
 	return f.invert(ctx, newest)
@@ -187,7 +187,7 @@ func (f undoFinder) invert(ctx context.Context, c *commit) (*Undo, error) {
 		}
 	}
 	if undo.Edits == nil {
-		const format = "commit %.10s changes no override, only comments or layout; take it back with git revert %.10[1]s, or choose an older one with --commit"
+		const format = "commit %.10s changes no override, only comments or layout; undo it with git revert %.10[1]s, or choose an older one with --commit"
 		return nil, fmt.Errorf(format, c.ID)
 	}
 	return undo, nil
@@ -205,7 +205,7 @@ func (f undoFinder) invertApp(ctx context.Context, undo *Undo, c *commit, of Req
 		changes = h.nodes[i].changes
 	}
 	if i >= 0 && h.nodes[i].unreadable != nil {
-		return fmt.Errorf("commit %.10s has left a value file of %s invalid; take it back with git revert %.10[1]s", c.ID, h.id)
+		return fmt.Errorf("commit %.10s has left a value file of %s invalid; undo it with git revert %.10[1]s", c.ID, h.id)
 	}
 	var request valuesedit.Request
 	request.Restore, err = f.restoreChoices(ctx, c, of, h)
@@ -251,13 +251,13 @@ func (f undoFinder) restoreChoices(ctx context.Context, c *commit, of Request, h
 	}
 	inversion, err := overridestate.InversionOf(f.Log, of.App, of.Helm, c.Parents[0], c.ID)
 	if err != nil {
-		return nil, fmt.Errorf("commit %.10s cannot be compared: %w; take it back with git revert %.10[1]s", c.ID, err)
+		return nil, fmt.Errorf("commit %.10s cannot be compared: %w; undo it with git revert %.10[1]s", c.ID, err)
 	}
 	for _, key := range inversion.Keys() {
 		restored, err := inversion.Of(ctx, key)
 		if err != nil {
 			name := h.masker.PathText(key)
-			return nil, finding.Errorf("cannot take back what commit %.10s did to %s: %w; change it with %s",
+			return nil, finding.Errorf("cannot revert what commit %.10s did to %s: %w; change it with %s",
 				c.ID, name, err, finding.Command("kubectl apl edit", of.App.String(), "--path", name))
 		}
 		all = append(all, restored)

@@ -17,8 +17,8 @@ const maxNamed = 3
 
 // upgradeNote takes the place of a command for an upgrade. For example, v7 deletes the settings of Keycloak, so v6.6 then finds
 // Keycloak disabled.
-const upgradeNote = "Do not set the platform's version back: an upgrade migrates the settings, and the earlier version can then " +
-	"delete apps with their data. Override the value that does harm, or upgrade to a version with a fix."
+const upgradeNote = "Do not downgrade the platform: an upgrade migrates the settings, and the earlier version can then " +
+	"delete apps with their data. Override the problematic value, or upgrade to a version with a fix."
 
 // undo returns the command that undoes an entry of the history, and a note for the user. The command is "" if there is
 // none. A values command is preferred to git revert, because it is previewed and leaves other apps and later changes alone.
@@ -37,14 +37,14 @@ func (h *History) undo(n *node, entry *Entry, changes []change, dir string) (com
 	case flags != "" && isOnlyValues:
 		return finding.Command("kubectl apl values "+target+flags, "--push"), note
 	case entry.Event == Added, entry.Event == Returned:
-		return finding.Command("kubectl apl rollback", target, "--push"), "This takes the whole app back to inline values."
+		return finding.Command("kubectl apl rollback", target, "--push"), "This returns the whole app to inline values."
 	case entry.Cause == Rollback:
 		return finding.Command("kubectl apl migrate", target, "--push"), ""
 	case n.isUpgrade():
 		return "", upgradeNote
 	case entry.Cause == Platform:
 		// apl-controller would make a reverted commit again. An earlier edit of the settings is only a possible cause.
-		return "", "change the platform's settings back, in the console"
+		return "", "revert the platform's settings in the console"
 	case n.mainline > 0: // The commit is a merge.
 		return revert.With("-m", strconv.Itoa(n.mainline), fmt.Sprintf("%.10s", n.ID)), "This reverts the whole merge."
 	}
@@ -59,7 +59,7 @@ func (h *History) undoFlags(changes []change) (flags, note string, overwrites bo
 	newest := h.nodes[0].state.snapshot
 	for _, edit := range inversesOn(newest, changes) {
 		if edit.repeats {
-			repeatNote = "It restores no override that only repeats the managed value."
+			repeatNote = "Overrides that equal the managed value are not restored."
 			continue
 		}
 		shown := h.masker.path(edit.path)

@@ -110,7 +110,7 @@ func (p *push) pullFirst() string {
 
 var (
 	errRemoteMoved = errors.New("the remote has new commits")
-	errStaleInputs = errors.New("this clone needs no change, but new remote commits change files that it has compared")
+	errStaleInputs = errors.New("there is nothing to commit, but new remote commits change files that were checked")
 	// rejectedByGit matches git's report of a push that it has not sent, because that is no fast-forward.
 	rejectedByGit = regexp.MustCompile(`(?m)^!\t.*\t\[rejected\]`)
 	// remoteRejected matches git's report of a push that the server refused.

@@ -24,7 +24,7 @@ func tinyAmounts(o manifest.Object) (problems []dryrun.Problem) {
 	check := func(at values.Path, resource string, amount any) {
 		if meant := kubefields.MeantAmount(resource, amount); meant != "" {
 			problems = append(problems, dryrun.Problem{
-				Type: dryrun.Suspect, At: at, Message: "this amount is in bytes, or with m in thousandths of a byte, and too small to work",
+				Type: dryrun.Suspect, At: at, Message: "this quantity is too small to work: no suffix means bytes, and m means thousandths of a byte",
 				Next: finding.Prose("write " + meant + " if you mean that"), CannotBeMeant: true,
 			})
 		}

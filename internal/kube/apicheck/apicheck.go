@@ -86,7 +86,7 @@ func (s *Server) dispatch(ctx context.Context, request dryrun.Request) dryrun.Re
 		return builtIn(request, gvk, typed)
 	}
 	if _, isBuiltIn := strategyOf(gvk.GroupKind()); isBuiltIn {
-		problem := dryrun.Problem{At: values.Path{}.Key("apiVersion"), Message: "the kind has no such version", Next: "kubectl api-resources lists both"}
+		problem := dryrun.Problem{At: values.Path{}.Key("apiVersion"), Message: "the kind has no such version", Next: "kubectl api-resources lists the kinds and their versions"}
 		return dryrun.Result{Problems: []dryrun.Problem{problem}}
 	}
 	return s.custom(ctx, request, gvk)

@@ -55,7 +55,7 @@ func notServedYet(typed runtime.Object, kubeVersion string) []dryrun.Problem {
 	}
 	if _, since := api.APILifecycleIntroduced(); since > minorOf(kubeVersion) {
 		message := fmt.Sprintf("Kubernetes serves this version of the kind only since 1.%d", since)
-		return []dryrun.Problem{{At: values.Path{}.Key("apiVersion"), Message: message, Next: "kubectl api-resources lists the cluster's"}}
+		return []dryrun.Problem{{At: values.Path{}.Key("apiVersion"), Message: message, Next: "kubectl api-resources lists the cluster's versions"}}
 	}
 	return nil
 }
@@ -115,17 +115,17 @@ func clearedOrSetByCluster(request dryrun.Request, gvk schema.GroupVersionKind) 
 	switch kind := gvk.GroupKind().String(); {
 	case kind == "PersistentVolumeClaim" && request.Replace && after["volumeName"] == nil:
 		return []dryrun.Problem{{
-			Type: dryrun.Conditional, At: spec.Key("volumeName"), Condition: "if the claim is bound", Next: withoutReplace,
-			Message: "a replace clears the claim's volume, which is immutable",
+			Type: dryrun.Conditional, At: spec.Key("volumeName"), Condition: "if the PVC is bound", Next: withoutReplace,
+			Message: "a replace clears the PVC's volumeName, which is immutable",
 		}}
 	case kind == "PersistentVolumeClaim" && before["storageClassName"] == nil && after["storageClassName"] != nil:
 		return []dryrun.Problem{{
-			Type: dryrun.Conditional, At: spec.Key("storageClassName"), Condition: "if the cluster has another default class",
-			Message: "the claim has got the default class, which is immutable",
+			Type: dryrun.Conditional, At: spec.Key("storageClassName"), Condition: "if the cluster has a different default StorageClass",
+			Message: "the PVC was given the default StorageClass, and that field is immutable",
 		}}
 	case kind == "Job.batch" && request.Replace && after["selector"] == nil:
 		return []dryrun.Problem{{
-			Type: dryrun.Immutable, At: spec.Key("selector"), Next: "add Force=true, which creates the Job again",
+			Type: dryrun.Immutable, At: spec.Key("selector"), Next: "add Force=true, which recreates the Job",
 			Message: "a replace clears the Job's generated selector, which is immutable",
 		}}
 	}

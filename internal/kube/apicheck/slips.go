@@ -18,7 +18,7 @@ func outsideMetadata(object map[string]any, gvk schema.GroupVersionKind) (proble
 		isOwnField := key == "labels" && gvk.Group == "template.openshift.io"
 		if object[key] != nil && !isOwnField {
 			problems = append(problems, dryrun.Problem{
-				Type: dryrun.Suspect, At: values.Path{}.Key(key), Message: "the field is beside metadata, where it has no effect", Next: "indent it below metadata",
+				Type: dryrun.Suspect, At: values.Path{}.Key(key), Message: "the field is at the same level as metadata, where it has no effect", Next: "indent it below metadata",
 			})
 		}
 	}
@@ -49,7 +49,7 @@ func unusableImages(o manifest.Object) (problems []dryrun.Problem) {
 			case image == "" && pod.OperatorOwns(kubefields.NestedString(container, "name")): // The operator has a default.
 			case image == "":
 				problems = append(problems, dryrun.Problem{
-					Type: dryrun.Suspect, At: pod.Field(at), Message: "the container has no image, so no pod can be made",
+					Type: dryrun.Suspect, At: pod.Field(at), Message: "the container has no image, so no pod can be created",
 					Next: "set its image; a strategic merge patch of a custom resource replaces the whole list of containers",
 				})
 			case err != nil:

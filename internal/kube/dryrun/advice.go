@@ -8,7 +8,7 @@ import (
 )
 
 // MindData ends advice to delete objects whose kinds are not known.
-const MindData = "deleting a claim or a database can lose its data, so back that up first"
+const MindData = "deleting a PVC or a database can lose its data, so back that up first"
 
 // Recreate returns the advice for objects whose immutable fields have to change, with what that costs. It names no
 // command, because the right ones depend on the field.

@@ -70,7 +70,7 @@ func failsImpliedDiff(diff Result) (problems []Problem) {
 	for _, p := range diff.Problems {
 		if p.Refuses() {
 			problems = append(problems, Problem{
-				Type: Suspect, At: p.At, Next: "give the app the compare option ServerSideDiff=false, or name your version of Argo CD",
+				Type: Suspect, At: p.At, Next: "give the app the compare option ServerSideDiff=false, or specify your version of Argo CD",
 				Message: argoversion.ApplyImpliesServerSideDiff.Versions() + " cannot compare the object, because its server-side diff is refused: " + p.Message,
 			})
 		}
@@ -103,7 +103,7 @@ func (c Change) asPatchOfMetadata(result Result) Result {
 	result.Unchecked = "only metadata"
 	result.Problems = append(slices.DeleteFunc(slices.Clone(result.Problems), isLacking), Problem{
 		Type: Suspect, At: values.Path{}.Key("metadata"), Message: "the manifest has only metadata, so the sync fails unless the object exists",
-		Next: "add its other fields; if it exists, say so with the sync options ServerSideApply=true,Validate=false",
+		Next: "add its other fields; if the object exists, set the sync options ServerSideApply=true,Validate=false",
 	})
 	return result
 }
@@ -126,7 +126,7 @@ func (c Change) unsendable(result Result) (problems []Problem) {
 	isNameless := kubefields.NestedString(c.Object, "metadata", "name") == "" && kubefields.NestedString(c.Object, "metadata", "generateName") != ""
 	if isNameless && !syncrules.IsHook(c.Object) && !c.Sync.Replaces(c.Object) {
 		problems = append(problems, Problem{
-			At: metadata.Key("generateName"), Message: "an apply needs a name", Next: "set metadata.name, or make the object a hook",
+			At: metadata.Key("generateName"), Message: "an object cannot be applied without a name", Next: "set metadata.name, or make the object a hook",
 		})
 	}
 	at := metadata.Key("annotations")
@@ -144,7 +144,7 @@ func (c Change) unsendable(result Result) (problems []Problem) {
 	if c.Sync.ClientSide(c.Object) && !isReported && annotatedSize(c.Object) > MaxAnnotations {
 		problems = append(problems, Problem{
 			Code: apitypes.TooLongToApply, At: at, Next: "use the sync option ServerSideApply=true",
-			Message: "too long: client-side apply copies the object into an annotation, which can have 256 KiB",
+			Message: "too long: client-side apply copies the object into an annotation, which is limited to 256 KiB",
 		})
 	}
 	return problems

@@ -106,7 +106,7 @@ func syntaxError(name string, err error) error {
 	if line := lineInError.FindStringSubmatch(err.Error()); line != nil {
 		name += ":" + line[1]
 	}
-	return fmt.Errorf("%s: the patch is no valid JSON or YAML, or has a key twice; check its quotes, brackets and indentation", name)
+	return fmt.Errorf("%s: the patch is not valid JSON or YAML, or has a key twice; check its quotes, brackets and indentation", name)
 }
 
 // Contains reports whether a text stands in the patch.
@@ -127,7 +127,7 @@ func (p Patch) LeavesOrderOpen() bool {
 func (p Patch) Apply(object map[string]any) (map[string]any, error) {
 	original, err := json.Marshal(object)
 	if err != nil {
-		return nil, errors.New("the object has a value that JSON lacks")
+		return nil, errors.New("the object has a value that JSON cannot represent")
 	}
 	var patched []byte
 	switch p.patchType {

@@ -31,7 +31,7 @@ func TestParse(t *testing.T) {
 		"an unknown type":           {"apply", "{}", "--type must be one of strategic, merge, json"},
 		"only a comment":            {strategic, "# Nothing\n", "found 0 YAML documents"},
 		"two documents":             {strategic, "a: 1\n---\nb: 2\n", "found 2 YAML documents"},
-		"a key twice":               {strategic, "a: 1\na: " + password, "p.yaml:2: the patch is no valid JSON or YAML"},
+		"a key twice":               {strategic, "a: 1\na: " + password, "p.yaml:2: the patch is not valid JSON or YAML"},
 		"an error in a later part":  {strategic, "# One\n---\na: 1\nb: " + password + ": c\n", "p.yaml:4: "},
 		"operations without a type": {strategic, "[{op: remove, path: /a}]", "add --type json"},
 		"fields as operations":      {operations, "{a: " + password + "}", "takes a list of operations"},

@@ -38,7 +38,7 @@ func isCopy(operation jsonpatch.Operation) bool { return operation.Kind() == "co
 func applyOperations(operations jsonpatch.Patch, object []byte) (_ []byte, err error) {
 	defer func() {
 		if recover() != nil { // The library panics on some operations for a null.
-			err = errors.New("an operation meets a null")
+			err = errors.New("an operation refers to a null value")
 		}
 	}()
 	maxSize := len(object) + 2*MaxSize // The patch can add as much as it can copy.

@@ -56,7 +56,7 @@ func Narrowings(before, after manifest.Object) (found []Narrowing) {
 		}
 	}
 	if !allFit(oldNodes, now.affinityTerms()) {
-		add(pod, "spec.affinity.nodeAffinity", "the nodes that do not fit its new node affinity")
+		add(pod, "spec.affinity.nodeAffinity", "the nodes that do not match its new node affinity")
 	}
 	if now.NodeName != "" && now.NodeName != old.NodeName {
 		add(pod, "spec.nodeName", "all nodes but one")

@@ -27,7 +27,7 @@ func TestNarrowings(t *testing.T) {
 		inB       = "{key: pool, operator: In, values: [b]}"
 		inBoth    = "{key: pool, operator: In, values: [a, b]}"
 		notInB    = "{key: pool, operator: NotIn, values: [b]}"
-		misfits   = "the nodes that do not fit its new node affinity"
+		misfits   = "the nodes that do not match its new node affinity"
 		gpu       = "tolerations: [{key: gpu, value: a, effect: NoSchedule}]"
 		all       = "tolerations: [{operator: Exists}]"
 		preferred = "affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1, preference: {matchExpressions: [" + inA + "]}}]}}"

@@ -93,7 +93,7 @@ func parseContainerImage(container, text string) (edit, error) {
 	}
 	isBareWord := parsed.Tag == "" && !strings.Contains(parsed.Name, "/")
 	if (isBareWord && versionAlone.MatchString(parsed.Name)) || parsed.Name == "sha256" {
-		return edit{}, errors.New("a version alone is no image; write CONTAINER=IMAGE:TAG, or IMAGE=TAG with a slash in IMAGE, as in docker.io/library/redis=7.4.2")
+		return edit{}, errors.New("a version alone is not an image; write CONTAINER=IMAGE:TAG, or IMAGE=TAG with a slash in IMAGE, as in docker.io/library/redis=7.4.2")
 	}
 	return edit{container: container, apply: func(p place) {
 		if p.get() != WithDockerHub(text) {

@@ -46,7 +46,7 @@ func TestRetag(t *testing.T) {
 }
 
 func TestArgumentsOfSetImage(t *testing.T) {
-	const password, isVersion = "otter-umbrella-83", "a version alone is no image"
+	const password, isVersion = "otter-umbrella-83", "a version alone is not an image"
 	for arguments, wantErr := range map[string]string{
 		"web=redis cache=shop/3proxy":           "",
 		"web=3proxy:1":                          "",

@@ -54,7 +54,7 @@ func CheckVariableOrder(before, after map[string]any) error {
 	for _, r := range unexpandedIn(after) {
 		isOld := slices.ContainsFunc(known, func(old unexpanded) bool { return old.variableUse == r.variableUse })
 		if r.isListedLater && !isOld {
-			const format = "%s would stand before %s, and Kubernetes expands $(%[2]s) only after it; swap them by hand"
+			const format = "%s would come before %s, but Kubernetes expands $(%[2]s) only in later variables; swap them by hand"
 			return fmt.Errorf(format, r.variable, r.name)
 		}
 	}

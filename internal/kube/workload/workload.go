@@ -92,7 +92,7 @@ func (o object) places(f field) ([]place, error) {
 	case isPart:
 		return o.placesInPart(named, f)
 	case !isKnown && len(k.parts) > 0:
-		return nil, fmt.Errorf("it makes several Deployments; name one, such as deployment/%s", k.parts[0].name)
+		return nil, fmt.Errorf("it creates several Deployments; name one, such as deployment/%s", k.parts[0].name)
 	case !isKnown:
 		return o.placesInUnknown(f)
 	case f == replicas && k.controller == knative:

@@ -105,7 +105,7 @@ func (e *edit) spread(uses []use) error {
 		return nil
 	}
 	if slices.ContainsFunc(changed, func(value any) bool { return !values.Equal(value, changed[0]) }) {
-		return e.errorAt(node, "keys that share this value through an anchor would get different values; give them the same")
+		return e.errorAt(node, "keys that share this value through an anchor would get different values; give them the same value")
 	}
 	for _, at := range unchanged {
 		last := at[len(at)-1]

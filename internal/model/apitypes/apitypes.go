@@ -74,7 +74,7 @@ func removedIn(gvk schema.GroupVersionKind, typed runtime.Object) int {
 
 // unknownKind reports a misspelt built-in kind. Other kinds pass as custom resources if their group has a dot.
 func unknownKind(gvk schema.GroupVersionKind) []Problem {
-	problem := Problem{At: values.Path{}.Key("kind"), Message: "this apiVersion has no such kind", Next: "kubectl api-resources lists both"}
+	problem := Problem{At: values.Path{}.Key("kind"), Message: "this apiVersion has no such kind", Next: "kubectl api-resources lists the kinds and their versions"}
 	for kind := range scheme.Scheme.KnownTypes(gvk.GroupVersion()) {
 		if strings.EqualFold(kind, gvk.Kind) {
 			problem.Next = finding.Prose("write kind: " + kind)

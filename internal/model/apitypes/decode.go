@@ -76,7 +76,7 @@ func UnknownField(at values.Path) Problem {
 
 // describe says why a value does not decode, without quoting it.
 func describe(err error, value any) Problem {
-	const explain = "see what the field takes with kubectl explain"
+	const explain = "look up the field's type with kubectl explain"
 	_, notBase64 := errors.AsType[base64.CorruptInputError](err)
 	wrong, wrongType := errors.AsType[*json.UnmarshalTypeError](err)
 	switch {

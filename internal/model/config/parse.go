@@ -136,7 +136,7 @@ func (r *reader) acceptedLoss(n *yaml.Node) {
 	entry := Acceptance{
 		Rule:   RuleDataLoss,
 		App:    r.text(n, fields, "app", "name the app as the preview does"),
-		Reason: r.text(n, fields, "reason", "say why the data may go"),
+		Reason: r.text(n, fields, "reason", "say why the data may be deleted"),
 	}
 	if fields["object"] != nil { // The entries of earlier releases have none, and accept nothing.
 		entry.Object = r.text(n, fields, "object", "write it as NAMESPACE/KIND/NAME, as the preview prints it")
@@ -152,7 +152,7 @@ func (r *reader) acceptance(n *yaml.Node) {
 	r.config.PreviewAccepted = append(r.config.PreviewAccepted, Acceptance{
 		App:    r.text(n, fields, "app", "name the app as the preview does"),
 		Rule:   r.text(n, fields, "rule", "name the rule as the preview does"),
-		Reason: r.text(n, fields, "reason", "say why the change is meant"),
+		Reason: r.text(n, fields, "reason", "say why the change is intended"),
 	})
 }
 

@@ -78,13 +78,13 @@ func describe(h Hit) (message string, next finding.Advice) {
 	case h.unfinished():
 		return message, "shorten it, or commit it to git: " + finding.Command("kubectl apl validate") + " has no such limit"
 	case h.Rule == RuleUnscanned:
-		return message, "shorten or flatten it, or accept the place under secrets: in .apl.yaml"
+		return message, "shorten or flatten it, or add an exception under secrets: in .apl.yaml"
 	case h.Rule == RuleObject:
-		return message, "use a SealedSecret or an ExternalSecret, or accept the place under secrets: in .apl.yaml"
+		return message, "use a SealedSecret or an ExternalSecret, or add an exception under secrets: in .apl.yaml"
 	case h.Severity == finding.Warning:
 		return message + " (well-known default or example)", "use a reference (existingSecret, secretKeyRef)"
 	default:
-		return message, "use a reference (existingSecret, secretKeyRef), or accept the place under secrets: in .apl.yaml"
+		return message, "use a reference (existingSecret, secretKeyRef), or add an exception under secrets: in .apl.yaml"
 	}
 }
 

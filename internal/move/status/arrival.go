@@ -23,7 +23,7 @@ func (r *reporter) paused(live *argocd.Application) reason {
 		return r.suspended(live, suspension)
 	}
 	if live.Annotation(argocd.AwaitsOperator) != "" {
-		found := r.chartBehind("enabled again, and not synced until git has the values of apl-operator")
+		found := r.chartBehind("enabled again, and not synced until the values from apl-operator are committed")
 		found.code = controllerstatus.Paused
 		return found
 	}
@@ -32,13 +32,13 @@ func (r *reporter) paused(live *argocd.Application) reason {
 	until := mark.Until.UTC().Format(time.RFC3339)
 	switch {
 	case !marked && moved && pause.Skipped(live):
-		return reason{controllerstatus.Paused, "someone has set " + argocd.SkipReconcile + ", so no change arrives", r.describeCommand(live.Name()), true}
+		return reason{controllerstatus.Paused, "someone has set " + argocd.SkipReconcile + ", so Argo CD syncs no changes", r.describeCommand(live.Name()), true}
 	case !marked:
 		return reason{}
 	case mark.Overdue(r.now()):
-		return reason{codePauseOverdue, "still paused after its deadline, " + until + ", so it neither syncs nor heals", r.releaseCommand(), true}
+		return reason{codePauseOverdue, "still paused after its deadline, " + until + ", so it does not sync or self-heal", r.releaseCommand(), true}
 	case r.abandoned(mark):
-		return reason{codePauseOverdue, "paused by an apl-controller that no longer runs, so it neither syncs nor heals", r.releaseCommand(), true}
+		return reason{codePauseOverdue, "paused by an apl-controller that no longer runs, so it does not sync or self-heal", r.releaseCommand(), true}
 	}
 	why := "paused by " + r.masked(mark.By) + " until it has chart " + r.masked(argocd.ShortRevision(mark.Chart.Revision)) + ", at most until " + until
 	return reason{controllerstatus.Paused, why, r.withRoot(finding.Command("kubectl apl status --watch")), true}
@@ -53,7 +53,7 @@ func (r *reporter) suspended(live *argocd.Application, suspension pause.Suspensi
 	}
 	until := suspension.Until.UTC().Format(time.RFC3339)
 	if r.now().After(suspension.Until) {
-		return reason{codeSuspensionOverdue, why + " and overdue since " + until + ", so it neither syncs nor heals", next, true}
+		return reason{codeSuspensionOverdue, why + " and overdue since " + until + ", so it does not sync or self-heal", next, true}
 	}
 	return reason{controllerstatus.Suspended, why + ", expected until " + until, next, true}
 }

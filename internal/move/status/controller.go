@@ -29,7 +29,7 @@ func (r *reporter) controllerFindings() (out []finding.Finding) {
 	}
 	if c != nil && c.Error != "" {
 		out = append(out, finding.Finding{Rule: ruleControllerFailing, Severity: finding.Warning,
-			Message: "the last round of apl-controller failed: " + c.Error, Next: r.controllerLogCommand()})
+			Message: "the last reconciliation of apl-controller failed: " + c.Error, Next: r.controllerLogCommand()})
 	}
 	return out
 }

@@ -22,10 +22,10 @@ func (r *reporter) doubt(live *argocd.Application, verdict synced.Verdict, back 
 	case verdict.State == synced.Refused:
 		return reason{controllerstatus.Refused, mask.WholeMessage(r.in.Detector, verdict.Refusal.String()), r.refusalNext(live, verdict.Refusal, back), true}
 	case verdict.State == synced.Unconfirmed:
-		const why = "it shows Synced, but has changed since its last sync, and Argo CD also shows that after a failed diff"
+		const why = "it shows Synced, but has changed since its last sync; Argo CD also shows Synced after a failed diff"
 		return reason{controllerstatus.Unconfirmed, why, r.confirmCommand(), true}
 	case verdict.State == synced.Unreadable && r.in.Clone != nil:
-		return reason{controllerstatus.Unconfirmed, "Synced is not checked, because the values of its last sync cannot be read", r.confirmCommand(), false}
+		return reason{controllerstatus.Unconfirmed, "the Synced status is not verified, because the values of its last sync cannot be read", r.confirmCommand(), false}
 	}
 	return reason{}
 }
@@ -59,7 +59,7 @@ func (r *reporter) wayBack(ctx context.Context, id app.ID, live *argocd.Applicat
 		commits = append(commits, fmt.Sprintf("%.10s", last.ID))
 	}
 	if commits == nil {
-		return "take the platform's change back in the console (" + finding.Command("kubectl apl history", id.String()) + " shows it)"
+		return "revert the platform's change in the console (" + finding.Command("kubectl apl history", id.String()) + " shows it)"
 	}
 	return "undo the change: " + r.git("revert", "--no-edit").With(commits...) + " && " + r.git("push")
 }

@@ -29,10 +29,10 @@ func (r *reporter) checkGuard() {
 	case !exists && len(r.written) > 0 && isAboutWholeCluster:
 		next := r.guardCommand()
 		if r.in.ClusterUID == "" {
-			next = finding.Prose("as a user who may get the Namespace "+clusterguard.Namespace+", run ") + r.reconcileCommand()
+			next = finding.Prose("as a user with permission to get the Namespace "+clusterguard.Namespace+", run ") + r.reconcileCommand()
 		}
 		r.platform = append(r.platform, finding.Finding{Rule: clusterguard.RuleMissing, Severity: finding.Info,
-			Message: "git has no guard, so a reinstall would get this cluster's values", Next: next})
+			Message: "git has no cluster guard file, so a reinstalled cluster would get this cluster's values", Next: next})
 	}
 }
 

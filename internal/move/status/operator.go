@@ -45,11 +45,11 @@ func (r *reporter) behind(inGit inventory.App, live *argocd.Application) reason 
 	switch {
 	case !found || !argocd.SameRepo(written.Source.RepoURL, chart.RepoURL):
 		if current {
-			return reason{codeChartRepoDiffers, "spec.source names another chart repository, so reconcile does not follow it", finding.Prose(edit), true}
+			return reason{codeChartRepoDiffers, "spec.source names another chart repository, so reconcile does not update the app", finding.Prose(edit), true}
 		}
 	case argocd.CheckRevision(wanted) != nil || !newer(wanted, chart.TargetRevision, current):
 		if current && live.Name() != argocd.OperatorApp && valuesDiffer(written, inGit) {
-			return r.cloneBehind("git is behind apl-operator: it has computed other managed values")
+			return r.cloneBehind("git is behind apl-operator: it has computed different managed values")
 		}
 	case live.Name() == argocd.OperatorApp: // reconcile skips this app
 		return reason{codeGitBehind, otherChart + "; set its targetRevision", finding.Prose(edit), true}
@@ -60,7 +60,7 @@ func (r *reporter) behind(inGit inventory.App, live *argocd.Application) reason 
 			finding.Command("kubectl apl reconcile --helmfile apl-core --revision", wanted), true}
 	}
 	if paths := live.Annotation(argocd.RefreshPaths); paths != argocd.WatchValueFiles(paths, form.ID) {
-		return reason{codeEditsHidden, "annotation " + argocd.RefreshPaths + " can hide edits; add the absolute paths of both value files",
+		return reason{codeEditsHidden, "annotation " + argocd.RefreshPaths + " can make Argo CD miss edits; add the absolute paths of both value files",
 			finding.Prose(edit), true}
 	}
 	return reason{}

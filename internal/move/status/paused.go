@@ -30,10 +30,10 @@ func (r *reporter) pausedFindings() []finding.Finding {
 	}
 	switch {
 	case !r.operatorReturns:
-		f.Next = "it stays paused after the handover; apply them with " + helmfile
+		f.Next = "it stays paused after the handover; apply the settings with " + helmfile
 	case slices.ContainsFunc(r.in.Applications, isMoved):
 		f.Severity = finding.Warning
-		f.Next = "resume it with " + r.resumeCommand() + "; or apply them with " + helmfile
+		f.Next = "resume it with " + r.resumeCommand() + "; or apply the settings with " + helmfile
 	}
 	return []finding.Finding{f}
 }

@@ -33,7 +33,7 @@ func (r *reporter) reasonOf(a *App, e evidence) reason {
 	case Written, Adopted:
 		return r.notSynced(a.Application, e)
 	case Leftover:
-		return r.dropSource(a, codeLeftoverSource, "unused spec.source remains beside spec.sources")
+		return r.dropSource(a, codeLeftoverSource, "unused spec.source remains in addition to spec.sources")
 	case Reverted:
 		if e.live.HasSources() {
 			return r.dropSource(a, codeReverted, a.RevertedBy+" restored spec.source: "+preflight.WriterOf(argocd.Manager{Name: a.RevertedBy}).Means)
@@ -50,7 +50,7 @@ func (r *reporter) reasonOf(a *App, e evidence) reason {
 // inlineArtifacts explains why an -artifacts release is inline. Its Application can be nil.
 func inlineArtifacts(live *argocd.Application) reason {
 	if live != nil && artifactapps.StaysInline([]byte(live.LiveValues().Text)) != "" {
-		return reason{codeNotMoved, "holds a Secret with data, so it stays inline", "", false}
+		return reason{codeNotMoved, "contains a Secret with data, so its values stay inline", "", false}
 	}
 	return reason{codeNotMoved, "not migrated yet; it needs --with-artifacts", finding.Command("kubectl apl migrate --help"), false}
 }

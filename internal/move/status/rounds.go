@@ -23,7 +23,7 @@ func (r *reporter) roundFindings() (out []finding.Finding) {
 		Next: finding.Command("kubectl logs deployment/apl-operator -n", liveapps.Namespace)}
 	switch version := r.undeployedVersion(); {
 	case round.Error != "":
-		failing.Message = "the last round of apl-operator failed: " + round.Error
+		failing.Message = "the last reconciliation of apl-operator failed: " + round.Error
 		return []finding.Finding{failing}
 	case version != "":
 		failing.Message = "apl-operator is at " + r.masked(version) + ", but has not upgraded any app yet"
@@ -31,7 +31,7 @@ func (r *reporter) roundFindings() (out []finding.Finding) {
 	}
 	if round.Unknown != "" && r.in.Operator.Unknown == "" {
 		out = append(out, finding.Finding{Rule: RuleOperator, Severity: finding.Info,
-			Message: "cannot tell whether the rounds of apl-operator fail: " + round.Unknown})
+			Message: "cannot tell whether the reconciliations of apl-operator fail: " + round.Unknown})
 	}
 	return out
 }

@@ -106,9 +106,9 @@ func (a APIs) Decisive(ctx context.Context, c *rendered.Comparison) (assumptions
 	if missed := a.missed(ctx, c); missed != nil {
 		versions := slices.Concat(a.present, missed)
 		if differences, _ := a.differencesWith(ctx, c, versions); showsMore(c, differences) {
-			return []result.Assumption{assumption("the cluster has "+phrase.List(missed, fewAPIs)+", without which the change does less", versions)}, versions
+			return []result.Assumption{assumption("the cluster has "+phrase.List(missed, fewAPIs)+"; without that API, the change has a smaller effect", versions)}, versions
 		}
-		assumptions = append(assumptions, assumption("the cluster lacks "+phrase.List(missed, fewAPIs)+", with which the change has another effect", versions))
+		assumptions = append(assumptions, assumption("the cluster lacks "+phrase.List(missed, fewAPIs)+"; with that API, the change has a different effect", versions))
 	}
 	if a.present != nil && a.differsWith(ctx, c, nil) {
 		assumptions = append(assumptions, assumption("the cluster has "+phrase.List(a.present, fewAPIs)+", since the repo renders the CRD", a.present))

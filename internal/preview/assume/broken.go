@@ -30,7 +30,7 @@ func (m *Map) addMissingLayers(names []string, covered coverage, failed map[stri
 		})
 		m.try(readers)
 		if i := slices.IndexFunc(readers, func(g *guess) bool { return g.failed != nil && g.failsInWorkTree }); i >= 0 {
-			failed[name] = BrokenGuessError{Guess: name, cause: fmt.Errorf("%s reads its keys, and does not render without them", readers[i].what)}
+			failed[name] = BrokenGuessError{Guess: name, cause: fmt.Errorf("%s needs the keys in this file to render", readers[i].what)}
 		}
 	}
 }

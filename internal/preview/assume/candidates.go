@@ -171,7 +171,7 @@ func (r guesser) readProgram(ctx context.Context, g *guess) (mayHaveObjects bool
 	g.variables = slices.Compact(g.variables)
 	if len(g.variables) > 0 {
 		const few = 3
-		g.what += ", with a stand-in for each external variable (" + phrase.List(g.variables, few) + ")"
+		g.what += ", with a placeholder for each external variable (" + phrase.List(g.variables, few) + ")"
 	}
 	return mayHaveObjects
 }

@@ -125,7 +125,7 @@ func (r guesser) withValueFiles(ctx context.Context, chart *guess, mayBeItsFile 
 		}
 		valueFile, _ := filepath.Rel(chart.dir, name) // Both paths start at the top of the repo.
 		guesses = append(guesses, &guess{
-			dir: chart.dir, what: "the chart " + chart.dir + " for each environment that it has a value file for",
+			dir: chart.dir, what: "the chart " + chart.dir + " once for each environment's value file",
 			valueFile: filepath.ToSlash(valueFile), isEnvironment: true, files: chart.files,
 		})
 	}

@@ -145,12 +145,12 @@ func (g *guess) assumption() result.Assumption {
 	if g.set == nil {
 		return result.Assumption{Kind: result.AssumedApplication, Detail: "an Application that is not in git applies " + g.what, Flag: "-f with that Application"}
 	}
-	detail := "the ApplicationSet " + g.set.After.Name + " has this app for "
+	detail := "the ApplicationSet " + g.set.After.Name + " generates this app for "
 	if g.fit.path != "" && g.variant != "" {
-		detail = "the ApplicationSet " + g.set.After.Name + " may have this app for "
+		detail = "the ApplicationSet " + g.set.After.Name + " may generate this app for "
 	}
 	if g.set.After.AssumesClusters() {
-		return result.Assumption{Kind: result.AssumedClusters, Detail: detail + "each of its clusters that git does not show", Flag: graph.ClustersFlag}
+		return result.Assumption{Kind: result.AssumedClusters, Detail: detail + "each of its clusters that is not defined in git", Flag: graph.ClustersFlag}
 	}
 	return result.Assumption{Kind: result.AssumedApplication, Detail: detail + "each result of a generator that cannot run here", Flag: "-f with its Applications"}
 }

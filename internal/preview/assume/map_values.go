@@ -18,7 +18,7 @@ import (
 // commonFile matches the names of the value files that the environments in one folder have in common.
 var commonFile = regexp.MustCompile(`(^|[-_.])(common|base|shared|global|defaults?)[-_.]`)
 
-var errNoApplication = render.Unsupported("no known Application reads this value file; pass the one that does with -f")
+var errNoApplication = render.Unsupported("no known Application reads this value file; if an Application outside git does, pass it with -f")
 
 // addValueFiles adds an app for each unread value file that a chart takes. One in the folder of that chart gets the chart. One beside
 // the value file of another app cannot be rendered, and only keeps an edit out of the files that it probably shares.

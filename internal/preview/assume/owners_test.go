@@ -242,7 +242,7 @@ func TestOwnersOfPrograms(t *testing.T) {
 	testOwners(t, map[string]ownerCase{
 		"an external variable gets a stand-in": {
 			base: program(`std.extVar("stageName")`, `"1"`), change: program(`std.extVar("stageName")`, `"2"`),
-			want: []guess{{"the folder program, with a stand-in for each external variable (stageName)", "stagename=1", "stagename=2"}},
+			want: []guess{{"the folder program, with a placeholder for each external variable (stageName)", "stagename=1", "stagename=2"}},
 		},
 		"a library belongs to the nearest folder with a program": {
 			base: join(program(`"a"`, `import "lib/size.libsonnet"`), files{"program/lib/size.libsonnet": `"1"`}), change: files{"program/lib/size.libsonnet": `"2"`},

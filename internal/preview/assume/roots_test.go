@@ -111,7 +111,7 @@ func TestRootCharts(t *testing.T) {
 }
 
 func TestRootChartsByEnvironment(t *testing.T) {
-	const each = "the chart stages for each environment that it has a value file for"
+	const each = "the chart stages once for each environment's value file"
 	template := app("web-{{ .Values.stage }}", `path: shop, helm: {valueFiles: ["{{ .Values.stage }}.yaml"]}`)
 	shop := join(chart("shop", "", ""), files{"shop/dev.yaml": "", "shop/prod.yaml": ""})
 	stages := join(shop, chart("stages", "stage: none", template), files{"stages/values-dev.yaml": "stage: dev"})

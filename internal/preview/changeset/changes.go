@@ -32,7 +32,7 @@ func (c *Changes) CheckBase(base *source.Tree) error {
 			continue
 		}
 		if _, err := base.ReadFile(name); errors.Is(err, gitcmd.ErrNoBlob) {
-			return fmt.Errorf("git lacks the base's version of %s, as in a partial clone; git diff --stat BASE fetches it", name)
+			return fmt.Errorf("the base version of %s is missing, which happens in a partial clone; git diff --stat BASE fetches it", name)
 		}
 	}
 	return nil

@@ -18,7 +18,7 @@ type OtherBranch struct {
 }
 
 func (b OtherBranch) String() string {
-	return fmt.Sprintf("%s follows the branch %s, and %s is checked out", b.Reader, b.Name, b.CheckedOut)
+	return fmt.Sprintf("%s tracks the branch %s, but %s is checked out", b.Reader, b.Name, b.CheckedOut)
 }
 
 // OtherBranch returns the branch from which Argo CD reads one of the app's files, or any for "". It returns nil if that is the

@@ -127,7 +127,7 @@ func (n *Node) readClusters() ([]argocd.Cluster, error) {
 		detail := "the only cluster is the local one"
 		if names := n.Clusters.names(); names != nil {
 			const few = 3
-			detail = "the clusters are the local one and those with a Secret in the repo (" + phrase.List(names, few) + ")"
+			detail = "the only clusters are the local one and those with a cluster Secret in the repo (" + phrase.List(names, few) + ")"
 		}
 		if g.Clusters == nil {
 			n.Assumptions = append(n.Assumptions, result.Assumption{Kind: result.AssumedClusters, Detail: detail, Flag: ClustersFlag})

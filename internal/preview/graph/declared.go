@@ -118,7 +118,7 @@ func parse(file render.File) *parsedFile {
 
 // templateIn returns the declaration for a template of another program. The cause is why it would fail as a manifest.
 func templateIn(file string, line int, cause error) *Declaration {
-	return &Declaration{Name: file, File: file, Line: line, Err: render.Unsupported("the file is a template of another program"), syntax: cause}
+	return &Declaration{Name: file, File: file, Line: line, Err: render.Unsupported("the file is a template for another tool"), syntax: cause}
 }
 
 // UnparsedCause and UnparsedAdvice describe a declaration that HasBareAction.

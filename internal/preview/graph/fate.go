@@ -32,7 +32,7 @@ func fateOfRoot(n *Node) Fate {
 	if syncrules.HasOption(n.Tree, syncrules.NeverPrune) {
 		return Fate{Kept: "it has " + syncrules.NeverPrune}
 	}
-	return Fate{condition: "if the unknown owner of " + path.Dir(n.File) + "/ deletes " + n.Name}
+	return Fate{condition: "if the unknown app that manages " + path.Dir(n.File) + "/ deletes " + n.Name}
 }
 
 // FateOf returns the fate of an object that the pair has only in the base. It follows shouldBeDeleted of the
@@ -53,13 +53,13 @@ func (p *Pair) FateOf(ctx context.Context, tree object) Fate {
 func (p *Pair) fateInSet() Fate {
 	if p.After != nil {
 		if !setMay(p.After, "delete") {
-			return Fate{Kept: "the applicationsSync policy of its ApplicationSet deletes nothing"}
+			return Fate{Kept: "the applicationsSync policy of its ApplicationSet prevents deletion"}
 		}
 		return Fate{condition: p.AwaitedSync()}
 	}
 	f := p.inherited()
 	if !f.IsFinal() && !setMay(p.Before, "delete") { // The controller races the garbage collector.
-		f.condition = phrase.Join(", ", f.condition, "unless applicationsSync releases the app before its ApplicationSet is gone")
+		f.condition = phrase.Join(", ", f.condition, "unless applicationsSync orphans the app before its ApplicationSet is deleted")
 	}
 	return f
 }

@@ -230,7 +230,7 @@ func assumptionsOf(s *render.Source) (assumptions []result.Assumption) {
 		assumptions = append(assumptions, result.Assumption{Kind: result.AssumedPlugin, Detail: "the plugin only runs " + s.PluginRuns + ", with its default options"})
 	}
 	if s.Encrypted != nil {
-		assumptions = append(assumptions, result.Assumption{Kind: result.AssumedEncrypted, Detail: "the encrypted values are opaque, since nothing is decrypted"})
+		assumptions = append(assumptions, result.Assumption{Kind: result.AssumedEncrypted, Detail: "the encrypted values are replaced by placeholders, since nothing is decrypted"})
 	}
 	return assumptions
 }
@@ -257,7 +257,7 @@ func (d *Declaration) doubtOfGuess() string {
 	case !d.Guessed:
 		return ""
 	case d.Set != "":
-		return "if the ApplicationSet " + d.Set + " has such an app, and it prunes"
+		return "if the ApplicationSet " + d.Set + " generates this app with pruning enabled"
 	}
 	return "if an Application applies " + d.File + " and prunes"
 }

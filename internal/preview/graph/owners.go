@@ -194,7 +194,7 @@ func (w *Pairing) handOver(ctx context.Context) bool {
 			w.join(ctx, p, next)
 			return true
 		case isFromSet && !next.HasSetAsOwner() && gainsFinalizer:
-			p.Fate.detail = "its new owner adds the resources finalizer, and its ApplicationSet then deletes it"
+			p.Fate.detail = "its new owner adds the resources finalizer, and its old ApplicationSet then deletes the Application"
 			p.Fate.race = "unless the ApplicationSet is refreshed first"
 			p.Fate.finalized = true
 		case !cascades(p.Before):

@@ -78,7 +78,7 @@ func (n *Node) Regenerated(ctx context.Context, files map[string][]byte) (*Node,
 		written := n.Side.ParseFile(n.File).Declared[number].Tree
 		declared := side.ParseFile(n.File).Declared
 		if number >= len(declared) || !differOnlyInGenerators(written, declared[number].Tree) {
-			return nil, errors.New("more than the generators of the ApplicationSet would change")
+			return nil, errors.New("the edit would change the ApplicationSet outside its generators")
 		}
 		generators := values.At(declared[number].Tree, generatorsField())
 		set.Declaration = Declare(values.With(n.Tree, generatorsField(), generators), n.File, n.Line)

@@ -143,5 +143,5 @@ func branchCaveat(ctx context.Context, p *graph.Pair, all []*graph.Pair) []strin
 	if other == nil {
 		return nil
 	}
-	return []string{fmt.Sprintf("Argo CD follows the branch %s, and %s is checked out", other.Name, other.CheckedOut)}
+	return []string{fmt.Sprintf("Argo CD tracks the branch %s, but %s is checked out", other.Name, other.CheckedOut)}
 }

@@ -70,5 +70,5 @@ func WithOnly(apps []App, text string) ([]App, error) {
 	}
 	const few = 8
 	hint := cmp.Or(phrase.Suggest(text, group.Once(known)), "; name one of "+phrase.List(group.Once(known), few))
-	return nil, fmt.Errorf("%s is no app, and no object of the named apps%s", text, hint)
+	return nil, fmt.Errorf("%s is neither an app nor an object of the named apps%s", text, hint)
 }

@@ -16,7 +16,7 @@ func (x *index) updatedImages(_ context.Context, p *graph.Pair) []Problem {
 		for _, c := range syncrisk.ChangedImages(e.Before.Tree, e.After.Tree) {
 			if imageupdater.Updates(p.After.App, x.imageUpdaters(), c.Before) {
 				message := nameOf(e.ID) + ": Argo CD Image Updater sets " + c.Before.Name + " for this app, and can replace the new image"
-				const next = "change the version constraint that Image Updater has for it, or take it off the list"
+				const next = "change the version constraint that Image Updater has for it, or remove the image from its list"
 				return []Problem{newNote(p, syncrisk.RuleImageUpdater, finding.Info, message, next).about(e.After)}
 			}
 		}

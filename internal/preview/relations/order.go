@@ -39,8 +39,8 @@ func (x *index) lateObjects(ctx context.Context, p *graph.Pair) (problems []Prob
 				continue
 			}
 			reason := "it needs the " + r.String() + ", which the sync creates only after it"
-			next := "give the " + r.String() + " the same hook or an earlier wave"
-			risk := newRisk(syncrisk.BrokenReference, r.At, reason, finding.Prose(next), "unless the cluster has that already")
+			next := "give the " + r.String() + " the same hook annotation, or an earlier sync wave"
+			risk := newRisk(syncrisk.BrokenReference, r.At, reason, finding.Prose(next), "unless it already exists in the cluster")
 			problems = append(problems, Problem{Pair: p, Object: o, Risk: risk})
 		}
 	}

@@ -39,7 +39,7 @@ func (x *index) olderVersions(ctx context.Context, p *graph.Pair) (problems []Pr
 			known[key] = peers
 		}
 		if common := unanimous(peers); common != "" && version.CompareKubeAwareVersionStrings(own, common) < 0 {
-			message := fmt.Sprintf("%s has the version %s, while the %d others of its kind have %s", nameOf(e.ID), own, len(peers), common)
+			message := fmt.Sprintf("%s has the version %s, while the %d other objects of its kind have %s", nameOf(e.ID), own, len(peers), common)
 			problems = append(problems, newNote(p, dryrun.RuleSuspect, finding.Warning, message, finding.Prose("use "+common+", or check that the cluster still serves "+own)).about(e.After))
 		}
 	}

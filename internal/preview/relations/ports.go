@@ -29,7 +29,7 @@ func (x *index) movedPorts(ctx context.Context, p *graph.Pair) (problems []Probl
 			if port.IsDeclared || !slices.ContainsFunc(worked, hasWorked) {
 				continue
 			}
-			message := nameOf(service.ID) + ": it sends to port " + port.Target + ", which its pods do not declare after the change"
+			message := nameOf(service.ID) + ": it targets port " + port.Target + ", which its pods do not declare after the change"
 			note := newNote(p, RuleTargetPort, finding.Warning, message, "give the Service and the container the same port, or name the port").about(service)
 			note.Note.At = port.At
 			problems = append(problems, note)

@@ -44,7 +44,7 @@ func (x *index) projectsInGit(ctx context.Context, p *graph.Pair, s *graph.Side,
 		return others
 	}
 	for _, file := range x.filesWith(s, argoproject.Kind) {
-		found = append(found, projectsAmong(objectsInFile(s, file), name, "if the cluster has the project of "+file)...)
+		found = append(found, projectsAmong(objectsInFile(s, file), name, "if the cluster uses the AppProject in "+file)...)
 	}
 	return found
 }
@@ -114,7 +114,7 @@ func (x *index) notPermitted(ctx context.Context, p *graph.Pair) (problems []Pro
 	}
 	problems = x.refusedByAll(ctx, p, p.After, now, objects)
 	if problems == nil && mayRefuseMore(earlier, now) {
-		return unlessRendered(ctx, p, "the project "+name+" permits less now")
+		return unlessRendered(ctx, p, "the project "+name+" is now more restrictive")
 	}
 	if problems == nil || earlier == nil {
 		return problems
@@ -247,7 +247,7 @@ func (x *index) missingProject(ctx context.Context, p *graph.Pair, name string) 
 	case meant != "":
 		return refuse("git has no project "+name, finding.Prose(question(meant)), "unless the cluster has it")
 	case len(known) > 1:
-		message := "git has no project " + name + ", so the app does not sync unless the cluster has it"
+		message := "git has no project " + name + ", so the app does not sync unless that project exists in the cluster"
 		return []Problem{newNote(p, RuleUnknownProject, finding.Info, message, "")}
 	}
 	return nil

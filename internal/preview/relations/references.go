@@ -195,7 +195,7 @@ func (x *index) hint(p *graph.Pair, r references.Reference, alike []references.O
 		return cmp.Or(question(intended(r.Part, offer.Parts)), "it has "+cmp.Or(phrase.List(offer.Parts, few), "none"))
 	}
 	if file := x.unlistedFile(p, r); file != "" {
-		return "no kustomization of the app lists " + file + ", which has it"
+		return "no kustomization of the app lists " + file + ", which defines it"
 	}
 	var names []string
 	for _, offer := range alike {

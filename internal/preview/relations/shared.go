@@ -159,14 +159,14 @@ func (x *index) sharedWith(ctx context.Context, p, other *graph.Pair, e syncrisk
 		} else if after == nil {
 			condition = "until " + other.Name() + " has pruned it"
 		}
-		reason := "the app " + other.Name() + " applies it too, and this one has " + syncrules.FailOnSharedOption
+		reason := "the app " + other.Name() + " applies it too, and this app has " + syncrules.FailOnSharedOption
 		risk := newRisk(syncrisk.Refused, metadataField("name"), reason, "", condition)
 		return []Problem{{Pair: p, Object: o, Risk: risk, Blocks: "once no object is shared"}}
 	case after == nil:
 		return nil
 	}
 	message := nameOf(o.ID) + ": the app " + other.Name() + " applies it too"
-	const next = "leave it to one app; either can overwrite or prune it"
+	const next = "manage it in only one app, because either app can overwrite or prune it"
 	if syncrules.PolicyOf(other.After.App).FailsOnShared {
 		return []Problem{newNote(p, RuleShared, finding.Warning, message+", and its syncs will fail on "+syncrules.FailOnSharedOption, next).about(o)}
 	}
@@ -174,10 +174,10 @@ func (x *index) sharedWith(ctx context.Context, p, other *graph.Pair, e syncrisk
 		return []Problem{newNote(p, RuleShared, finding.Info, message, next).about(o)}
 	}
 	if isAdded && !x.IsValidation && !areForOtherEnvironments(p, other) {
-		reason := "the app " + other.Name() + " applies it too, with other content"
+		reason := "the app " + other.Name() + " applies it too, with different content"
 		return []Problem{{Pair: p, Object: o, Risk: newRisk(syncrisk.Conflict, metadataField("name"), reason, next, "")}}
 	}
-	return []Problem{newNote(p, RuleShared, finding.Warning, message+", with other content", next).about(o)}
+	return []Problem{newNote(p, RuleShared, finding.Warning, message+", with different content", next).about(o)}
 }
 
 // areForOtherEnvironments reports whether the roots of two apps name other environments. Each may then have its own Argo CD.

@@ -60,7 +60,7 @@ func Compare(ctx context.Context, p *graph.Pair) *Comparison {
 	was, is := c.Before.branches(), c.After.branches()
 	if len(was) > 0 && len(is) > 0 && !slices.Equal(was, is) {
 		c.After.Failed = finding.WithNext(render.Unsupported("it moves to another branch of this repo"),
-			"name the branch that the change is for in --base")
+			"set --base to the target branch of the change")
 	}
 	if hasCluster(c.Pair.Before) && c.After.Destination() != nil && !hasCluster(c.Pair.After) {
 		c.After.Failed = errors.New("spec.destination has neither a name nor a server")
@@ -149,7 +149,7 @@ func (r Side) branches() (branches []string) {
 func (c *Comparison) compareObjects(ctx context.Context) {
 	lacksTemplates := slices.ContainsFunc(c.After.Releases, func(r *Release) bool { return !r.Chart.HasTemplates() })
 	if lacksTemplates && len(c.Before.Texts)+len(c.After.Texts) == 0 { // A copy of a chart may have only its values.
-		c.After.Failed = render.Unsupported("the chart renders nothing on either side")
+		c.After.Failed = render.Unsupported("the chart renders nothing before or after the change")
 		return
 	}
 	differences, err := Differences(c.Before.Texts, c.After.Texts)

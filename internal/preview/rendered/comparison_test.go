@@ -132,7 +132,7 @@ func TestCompare(t *testing.T) {
 		"a new annotation that is no string": {folder, files{"web/old.yaml": numbered}, outcome{After: "failed: ConfigMap old"}},
 		"a chart without templates proves nothing": {
 			join(chart("web", "size: 1", removed), files{"app.yaml": folder["app.yaml"]}), files{"web/values.yaml": "size: 2"},
-			outcome{After: "not compared: the chart renders nothing on either side"},
+			outcome{After: "not compared: the chart renders nothing before or after the change"},
 		},
 		"a chart whose templates render nothing": {
 			join(chart("web", "size: 1", "# Off."), files{"app.yaml": folder["app.yaml"]}), files{"web/values.yaml": "size: 2"}, outcome{},
@@ -178,7 +178,7 @@ func TestCompareDoubts(t *testing.T) {
 	testCompare(t, map[string]compareCase{
 		"a known app that fails on both sides": {files{"app.yaml": app("web", "path: web")}, nil, outcome{Before: missing, After: missing}},
 		"the app of an assumed owner that fails on both sides": {
-			owned, nil, outcome{Before: missing, After: "not compared: it fails on both sides with the spec that its assumed owner gives it"},
+			owned, nil, outcome{Before: missing, After: "not compared: it fails before and after the change, with the spec from its assumed parent app"},
 		},
 		"the app of an assumed owner that the change breaks": {
 			join(owned, files{"web/map.yaml": configMap("web", "1")}), files{"web/map.yaml": removed}, outcome{After: missing},

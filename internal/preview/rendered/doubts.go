@@ -28,7 +28,7 @@ func (c *Comparison) doubtGuessedOwner() {
 	if !failsAlike || graph.IsSkipped(after) || guessedOwner(c.Pair) == nil {
 		return
 	}
-	c.After.Failed = fmt.Errorf("%w: %w", render.Unsupported("it fails on both sides with the spec that its assumed owner gives it"), after)
+	c.After.Failed = fmt.Errorf("%w: %w", render.Unsupported("it fails before and after the change, with the spec from its assumed parent app"), after)
 	c.IsBrokenGuess = true
 }
 

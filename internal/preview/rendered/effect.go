@@ -80,7 +80,7 @@ func UnknownLoss(ctx context.Context, c *Comparison) []syncrisk.Risk {
 	if errors.Is(c.Before.Failed, graph.ErrNoCluster) {
 		condition = phrase.Join(", ", condition, "if it has apps for other clusters")
 	}
-	return []syncrisk.Risk{{Kind: syncrisk.DataLoss, Detail: "all that it deployed, which could not be rendered", Condition: condition}}
+	return []syncrisk.Risk{{Kind: syncrisk.DataLoss, Detail: "everything it deployed (these objects could not be rendered)", Condition: condition}}
 }
 
 // doubtArguments turns the refusal of a new object into a warning if the app is an assumed Jsonnet function. Its real Application

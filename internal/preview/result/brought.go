@@ -93,11 +93,11 @@ func (a App) unchecked() []finding.Finding {
 		f.Chart = finding.ChartUnavailable
 		f.Next = "run the same command with --fetch"
 	case failsAlike && a.Guess != "":
-		f.Next = finding.Prose("pass its Application with -f, or commit that; " + IgnoreAdvice(a.Guess))
+		f.Next = finding.Prose("pass its Application with -f, or commit the Application; " + IgnoreAdvice(a.Guess))
 	case failsAlike && a.Assumptions != nil:
-		f.Next = "pass what git does not show with -f, such as the cluster Secrets of its ApplicationSet"
+		f.Next = "use -f to pass the objects that are not in git, such as the cluster Secrets of its ApplicationSet"
 	case failsAlike:
-		f.Next = "first repair what keeps it from rendering"
+		f.Next = "fix its rendering error first"
 	case a.Cause != CauseLimit:
 		return nil
 	}

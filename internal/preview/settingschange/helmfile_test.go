@@ -61,7 +61,7 @@ func TestComputedSides(t *testing.T) {
 		},
 		"an outdated managed file is no part of the change": {
 			base: files{harborManaged: "limits: {memory: 512Mi}\n"}, edits: files{harborSettings: moreMemory},
-			before: []string{harborManaged, db, team}, after: []string{harborManaged, db, team}, note: "managed files for these apps: harbor/harbor",
+			before: []string{harborManaged, db, team}, after: []string{harborManaged, db, team}, note: "managed files of these apps differ from that in the base: harbor/harbor",
 		},
 		"the change can bring the computed values along": {
 			edits:  files{harborSettings: moreMemory, harborManaged: "limits:\n  memory: 2Gi\n"},
@@ -107,7 +107,7 @@ func TestFollowedEditsAreMadeAgain(t *testing.T) {
 
 func TestPendingMigrationsAreNotCompared(t *testing.T) {
 	result := follow(t, platform(t), files{layout.SettingsFile: spec("version: v2")}, &smallCore{})
-	want := []settingschange.File{{Path: layout.VersionsFile, Reason: "apl-operator first migrates the settings, which the preview does not " +
+	want := []settingschange.File{{Path: layout.VersionsFile, Reason: "apl-operator first migrates the settings, but the preview skips that step " +
 		"(values-changes.yaml of v2): 8 (customFunctions: moveClaims; relocations: apps.harbor.memory)"}}
 	if diff := cmp.Diff(want, result.NotCompared); diff != "" {
 		t.Error(diff)

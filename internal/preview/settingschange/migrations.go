@@ -33,7 +33,7 @@ func (r *Result) checkMigrations(before, after *round) {
 	case err != nil:
 		text = fmt.Sprintf("apl-operator's migrations of the settings are not applied, and %s of %s cannot be read", migrationsFile, after.version)
 	case len(pending) > 0:
-		text = fmt.Sprintf("apl-operator first migrates the settings, which the preview does not (%s of %s): %s",
+		text = fmt.Sprintf("apl-operator first migrates the settings, but the preview skips that step (%s of %s): %s",
 			migrationsFile, after.version, phrase.List(pending, stepsInReason))
 	default:
 		return

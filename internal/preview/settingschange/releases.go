@@ -142,7 +142,7 @@ func (a *applier) update(id app.ID) {
 		a.note(id, layout.ConfigFile+" excludes these apps, so they keep their values and charts")
 		return
 	case !file.readsManaged(id):
-		a.skip(file.path, "apl-operator computes other values or another chart, but the Application does not read its managed file")
+		a.skip(file.path, "apl-operator computes different values or a different chart, but the Application does not read its managed file")
 		return
 	}
 	a.overlayManaged(id)
@@ -169,7 +169,7 @@ func (a *applier) overlayManaged(id app.ID) {
 	textBefore, _ := fs.ReadFile(a.before.fs, name) // A missing file differs from any computed values.
 	textAfter, _ := fs.ReadFile(a.after.fs, name)
 	if !bytes.Equal(textBefore, textAfter) && !valuesinput.SameMeaning(textAfter, now.text) {
-		a.skip(name, "the change gives this file other values than helmfile computes, and Argo CD syncs them until the next reconcile")
+		a.skip(name, "the changed values in this file differ from what helmfile computes, and Argo CD syncs them until the next reconcile")
 	}
 	a.Work.Files[name] = now.text
 	if _, wasInGit := a.before.inGit[id.Name()]; !wasInGit || !was.installed {
@@ -177,7 +177,7 @@ func (a *applier) overlayManaged(id app.ID) {
 	}
 	a.Base.Files[name] = was.text
 	if !valuesinput.SameMeaning(textBefore, was.text) {
-		a.note(id, "The comparison starts from what helmfile computes, because the base has other managed files for these apps")
+		a.note(id, "The comparison starts from what helmfile computes, because the managed files of these apps differ from that in the base")
 	}
 }
 
@@ -225,6 +225,6 @@ func (a *applier) removeStaleCopies(id app.ID) {
 		a.Work.Files[name] = text
 	}
 	if _, removed := a.Work.Files[name]; removed {
-		a.note(id, "The custom files of these apps have the old copy of an edited raw value. The preview removes it, as reconcile and apl-controller do")
+		a.note(id, "The custom files of these apps have an outdated copy of a raw value that was edited. The preview removes the copy, as reconcile and apl-controller do")
 	}
 }

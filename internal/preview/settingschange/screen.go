@@ -54,7 +54,7 @@ func screen(base, work *side) error {
 }
 
 func notRun(place, problem string) error {
-	return refusal("helmfile was not run, because it could take the change for an instruction: " + place + ": " + problem)
+	return refusal("helmfile was not run, because it could execute the changed text: " + place + ": " + problem)
 }
 
 // hasPlainName reports whether the path of a new file gives only plain keys. A team's folder can also be a link.

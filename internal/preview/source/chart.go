@@ -154,7 +154,7 @@ func (s *Side) standIn(ctx context.Context, mode Mode, src chart.Source, sameRep
 		return nil, err
 	}
 	substitute.inexact = true
-	substitute.note = fmt.Sprintf("using the files of %s as they are, so results may not hold for %s", r.options.Charts, revision)
+	substitute.note = fmt.Sprintf("using the files of %s as they are, so results may be wrong for %s", r.options.Charts, revision)
 	return substitute, nil
 }
 

@@ -102,7 +102,7 @@ var (
 func lastPlace(output string) string {
 	files := templateFile.FindAllString(output, -1)
 	if len(files) == 0 {
-		return "its output names no template"
+		return "its output does not mention a template"
 	}
 	place := "in " + files[len(files)-1]
 	if expressions := expression.FindAllString(output, -1); len(expressions) > 0 {

@@ -134,7 +134,7 @@ func (r *Repo) explain(err error, src chart.Source) error {
 		cause := fmt.Errorf("%s at %s is %w", name, argocd.ShortRevision(src.Revision), ErrNotFetched)
 		return needsFetch(kind, cause, "pass --fetch or "+next)
 	case errors.Is(err, chart.ErrUnreachable) && !r.trusts(url):
-		return fmt.Errorf("%w: %w (only the change names this host, so it got no credentials; pass %s)", ErrUnavailable, err, next)
+		return fmt.Errorf("%w: %w (this host is new in the change, so no credentials were sent to it; pass %s)", ErrUnavailable, err, next)
 	case errors.Is(err, chart.ErrUnreachable), commitID.MatchString(src.Revision): // Argo CD can fetch a short ID
 		return fmt.Errorf("%w: %w", ErrUnavailable, err)
 	}

@@ -26,7 +26,7 @@ const (
 
 var (
 	errTooLarge  = fmt.Errorf("%w: the file is larger than %d MiB", ErrUnavailable, maxFile>>20)
-	errSubmodule = finding.WithNext(fmt.Errorf("%w: git submodules are not read", ErrUnavailable), "name the submodule's repo as the source")
+	errSubmodule = finding.WithNext(fmt.Errorf("%w: git submodules are not read", ErrUnavailable), "use the submodule's repo as the source")
 	errOutside   = errors.New("the path leads outside the repo")
 	errLinks     = errors.New("too many symbolic links")
 )

@@ -100,7 +100,7 @@ func decode[T any](text string) (out T, err error) {
 		return out, redacted(err, "invalid YAML")
 	}
 	if yaml.Unmarshal([]byte(text), &out) != nil {
-		return out, errors.New("the YAML is not the map, or the list of maps, that is needed")
+		return out, errors.New("the YAML is not the expected map or list of maps")
 	}
 	return out, nil
 }

@@ -185,7 +185,7 @@ func (g *generation) list(gen *listGenerator) ([]object, error) {
 		}
 		for key, value := range element {
 			if _, ok := value.(string); !ok || key == "values" {
-				return nil, fmt.Errorf("list.elements[%d].%s has a type that needs goTemplate; set that, or quote it", i, key)
+				return nil, fmt.Errorf("list.elements[%d].%s is not a string; set goTemplate: true, or quote the value", i, key)
 			}
 		}
 	}

@@ -99,8 +99,8 @@ func (g *generation) keyed(gen *mergeGenerator, i, depth int) (list []object, po
 		}
 		key := phrase.JSON(keys)
 		if _, twice := positions[key]; twice {
-			return nil, nil, fmt.Errorf("merge.generators[%d]: two results have the same mergeKeys; choose keys that tell them apart, "+
-				"and with goTemplate none that is nested", i)
+			return nil, nil, fmt.Errorf("merge.generators[%d]: two results have the same mergeKeys; choose keys that are unique, "+
+				"and do not use nested keys with goTemplate", i)
 		}
 		positions[key] = at
 	}

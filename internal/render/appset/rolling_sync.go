@@ -36,11 +36,11 @@ func RollingSync(set map[string]any, labels map[string]string) (syncs bool, hold
 		maxUpdate := phrase.JSON(kubefields.NestedMap(step)["maxUpdate"])
 		isHeld := maxUpdate == "0" || maxUpdate == `"0%"`
 		if isHeld && isSure {
-			return false, fmt.Sprintf("the app is in step %d of its set's RollingSync, which has maxUpdate: %s", i+1, maxUpdate)
+			return false, fmt.Sprintf("the app is in step %d of its ApplicationSet's RollingSync, which has maxUpdate: %s", i+1, maxUpdate)
 		}
 		return true, ""
 	}
-	return false, "the app is in no step of its set's RollingSync"
+	return false, "the app is in no step of its ApplicationSet's RollingSync"
 }
 
 // selects reports whether a step can select an app, and whether that rests only on known labels. It follows the controller's

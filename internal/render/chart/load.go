@@ -19,7 +19,7 @@ func load(dir, origin string) (*Chart, error) {
 	loaded, err := loader.LoadDir(dir)
 	if err != nil {
 		if pointer := packageInLFS(dir); pointer != "" {
-			return nil, fmt.Errorf("load chart %s: %s is a pointer of Git LFS, and not the package; %s", origin, pointer, lfsAdvice)
+			return nil, fmt.Errorf("load chart %s: %s is a Git LFS pointer, and not the chart package; %s", origin, pointer, lfsAdvice)
 		}
 		return nil, fmt.Errorf("load chart %s: %w", origin, err)
 	}

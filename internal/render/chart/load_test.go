@@ -57,7 +57,7 @@ func TestLoadNamesAPointerOfGitLFS(t *testing.T) {
 		"web/charts/redis-1.0.0.tgz": "version https://git-lfs.github.com/spec/v1\noid sha256:4d7a\nsize 12345\n",
 	})
 	_, err := chart.NewFolder(dir).Load("web")
-	if err == nil || !strings.Contains(err.Error(), "charts/redis-1.0.0.tgz is a pointer of Git LFS") {
+	if err == nil || !strings.Contains(err.Error(), "charts/redis-1.0.0.tgz is a Git LFS") {
 		t.Errorf("got %v", err)
 	}
 }

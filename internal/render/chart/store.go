@@ -116,7 +116,7 @@ func (s *Store) Locate(ctx context.Context, source Source) (found *Located, err 
 		found, err = s.fetch(ctx, reference{Source: source, trust: s.trust})
 	}
 	if err != nil && source.misnamed() {
-		err = fmt.Errorf("%w; Argo CD ignores chart beside oci://, so remove oci:// from repoURL or append /%s", err, source.Chart)
+		err = fmt.Errorf("%w; Argo CD ignores the chart field with an oci:// URL, so remove oci:// from repoURL or append /%s", err, source.Chart)
 	}
 	return s.withDependencies(ctx, found, err)
 }

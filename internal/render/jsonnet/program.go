@@ -136,7 +136,7 @@ func (p *Program) find(files fs.FS, at Site) (string, error) {
 	if at.File != "" {
 		folders = append([]string{path.Dir(at.File)}, folders...)
 	}
-	missing := fmt.Errorf("the import of %s finds no file, neither beside this one nor in the source's folder or libs", phrase.Printable(at.Path))
+	missing := fmt.Errorf("the import of %s matches no file next to this one, or in the source's folder or libs", phrase.Printable(at.Path))
 	for _, folder := range folders {
 		name := path.Join(folder, at.Path)
 		if !fs.ValidPath(name) {

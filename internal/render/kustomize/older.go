@@ -74,7 +74,7 @@ func onlySHA256(images []types.Image) ([]types.Image, error) {
 	for i, image := range images {
 		images[i].Name += `(:[a-zA-Z0-9_.{}-]*)?(@sha256:[a-zA-Z0-9_.{}-]*)?$`
 		if _, err := regexp.Compile(images[i].Name); err != nil {
-			return nil, fmt.Errorf("the name %q in images is no regular expression, which crashes Kustomize; correct it", image.Name)
+			return nil, fmt.Errorf("the name %q in images is not a valid regular expression, which crashes Kustomize; correct it", image.Name)
 		}
 	}
 	return images, nil
@@ -144,7 +144,7 @@ func (s Snapshot) unbridged(dir string, k *types.Kustomization) string {
 	case slices.ContainsFunc(slices.Concat(k.Resources, k.Components), s.isAmbiguousFolderIn(dir)):
 		return `a folder with ".." in its name`
 	case len(k.Images) > 0 && s.hasImageVolumeInCronJob():
-		return "images, beside a CronJob with an image volume,"
+		return "images, together with a CronJob that has an image volume,"
 	case slices.ContainsFunc(s.replacements(dir, k), splitsEmbeddedValue):
 		return "a replacement with a delimiter inside embedded YAML or JSON"
 	}

@@ -33,9 +33,9 @@ var (
 	// ErrMissing means that a registry serves the old image of an update, and answers 404 for the new one.
 	ErrMissing = errors.New("the registry does not have it")
 
-	errOtherName  = errors.New("it replaces no other version of the same image")
+	errOtherName  = errors.New("it does not replace another version of the same image")
 	errHidden     = errors.New("the registry does not show the earlier version either")
-	errLogin      = errors.New("the registry wants a login")
+	errLogin      = errors.New("the registry requires a login")
 	errRateLimit  = errors.New("the registry limits the rate of requests")
 	errSilent     = errors.New("the registry has not answered in time")
 	errUnanswered = errors.New("the registry is not reachable, or has given no usable answer")

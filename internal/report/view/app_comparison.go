@@ -44,14 +44,14 @@ func (v View) AppComparison(c *appdiff.Comparison) *report.Report {
 	}
 	if len(c.Renamed) > 0 {
 		renamed := report.Distinct(c.Renamed, func(r appdiff.Rename) string { return r.App + " = " + path.Base(r.Other) })
-		notes.Line("Taken as the same: %s.", v.list(renamed))
+		notes.Line("Treated as equivalent: %s.", v.list(renamed))
 	}
 	if c.Random > 0 {
 		notes.Line("Not compared: %s.", finding.Count(c.Random, "random value"))
 	}
 	switch {
 	case leftOut > 0:
-		notes.Line("Not shown: %s. -o wide lists each field of each object.", finding.Count(leftOut, "further field"))
+		notes.Line("Not shown: %s. -o wide lists each field of each object.", finding.Count(leftOut, "more field"))
 	case isShortened:
 		notes.Line("-o wide lists each field of each object.")
 	}
@@ -109,7 +109,7 @@ func comparisonVerdict(c *appdiff.Comparison) string {
 		parts = append(parts, finding.Count(len(c.Differences), "field")+" of "+finding.Count(len(objects), "object"))
 	}
 	if unpaired := len(c.OnlyInApp) + len(c.OnlyInOther); unpaired > 0 {
-		parts = append(parts, finding.Count(unpaired, "object")+" that only one has")
+		parts = append(parts, finding.Count(unpaired, "object")+" that only one app has")
 	}
 	return apps + " differ in " + strings.Join(parts, ", and in ") + "."
 }

@@ -13,9 +13,9 @@ func Behind(p *result.Report) string {
 	case p.Behind == nil:
 		return ""
 	case p.Behind.Commits == 0:
-		return fmt.Sprintf("This shallow clone cannot tell whether the work tree is behind %s, whose newer changes would show as undone. "+
+		return fmt.Sprintf("This shallow clone cannot tell whether the work tree is behind %s, so newer changes there could appear as reverted. "+
 			"Run git fetch --unshallow.", p.Behind.Revision)
 	}
-	return fmt.Sprintf("The work tree is %s behind %s, whose newer changes show as undone. Pass --merge-base to see what a merge would do.",
+	return fmt.Sprintf("The work tree is %s behind %s, so newer changes there appear as reverted. Pass --merge-base to see what a merge would do.",
 		finding.Count(p.Behind.Commits, "commit"), p.Behind.Revision)
 }

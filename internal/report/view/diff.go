@@ -105,7 +105,7 @@ func Diff(c *compare.Report, diffs report.Group) *report.Report {
 			notes.Line("%s: only the cluster has %s", a.App, strings.Join(a.OnlyLive, ", "))
 		}
 		if a.Unchecked > 0 {
-			notes.Line("%s: %s not checked for what the API server refuses", a.App, finding.Count(a.Unchecked, "object"))
+			notes.Line("%s: %s not checked against the API server's validation", a.App, finding.Count(a.Unchecked, "object"))
 		}
 		if a.Hooks > 0 {
 			notes.Line("%s: %s not compared", a.App, finding.Count(a.Hooks, "hook"))

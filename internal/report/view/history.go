@@ -33,7 +33,7 @@ func (v View) History(h *valuehistory.Report, since string) *report.Report {
 	}
 	for _, entry := range h.Entries {
 		if entry.Unreadable != nil || entry.Cause == valuehistory.Unknown {
-			r.Outcome = "This history is incomplete. The entries below say where."
+			r.Outcome = "This history is incomplete. The entries below show the gaps."
 		}
 		r.Groups = append(r.Groups, v.historyEntry(entry, v.Wide || h.Path != ""))
 	}
@@ -46,7 +46,7 @@ func precedingChange(preceding *gitlog.Preceding) (g report.Group) {
 	if preceding == nil {
 		return g
 	}
-	const format = "The change before that time is %.10s, committed at %s. Git records no pushes, so a fast-forward can have brought it later."
+	const format = "The change before that time is %.10s, committed at %s. It may have been pushed later, because git does not record push times."
 	g.Line(format, preceding.ID, preceding.Arrived.Local().Format(minuteLayout))
 	return g
 }
@@ -101,7 +101,7 @@ func (v View) historyEntry(e valuehistory.Entry, listsAll bool) report.Group {
 		g.Items = append(g.Items, finding.Count(more, "more value")+" (-o wide lists them)")
 	}
 	if len(e.Undo.String()) > maxUndo && !listsAll {
-		e.Undo = "-o wide shows the long command, and --path KEY that for one key"
+		e.Undo = "use -o wide to see the full command, or --path KEY to see the command for one key"
 	}
 	g.Undo = slices.DeleteFunc([]finding.Advice{e.Undo, finding.Prose(e.UndoNote)}, func(text finding.Advice) bool { return text == "" })
 	return g
@@ -159,7 +159,7 @@ func (v View) reasons(e valuehistory.Entry) []string {
 		case s.Earlier:
 			lines = append(lines, "The settings had not changed since the app's last update. Their last commit was "+edit)
 		case e.Follows[0].SetsVersion: // The first commit in the list already explains the change.
-			lines = append(lines, "May also follow settings commit "+edit)
+			lines = append(lines, "May also be caused by settings commit "+edit)
 		default:
 			lines = append(lines, "Follows settings commit "+edit)
 		}
@@ -172,10 +172,10 @@ func (v View) reasons(e valuehistory.Entry) []string {
 	case valuehistory.Removed:
 		lines = append(lines, "The value files were removed, and the overrides with them.")
 	case valuehistory.Returned:
-		lines = append(lines, "The app is back in git. Any change below was made while it was not.")
+		lines = append(lines, "The app is back in git. Any change below was made while the app was not in git.")
 	}
 	for _, problem := range e.Unreadable {
-		lines = append(lines, "Not read: "+problem+". Its changes count for the commit that repairs it.")
+		lines = append(lines, "Not read: "+problem+". Its changes are listed under the commit that fixes the file.")
 	}
 	return slices.DeleteFunc(lines, func(line string) bool { return line == "" })
 }

@@ -48,9 +48,9 @@ func (v View) EndOfRecent(recent *objecthistory.Recent, limit int, since string)
 	r.Add(precedingChange(recent.Preceding))
 	switch {
 	case recent.Undo != "":
-		r.Next = append(r.Next, WayBack("bring the removed app back: ", recent.Undo, recent.UndoNote)...)
+		r.Next = append(r.Next, WayBack("restore the removed app: ", recent.Undo, recent.UndoNote)...)
 	case r.Continues:
-		r.Next = append(r.Next, "see the changes of one app, and its way back: "+finding.Command("kubectl apl history", recent.Entries[0].Apps[0]))
+		r.Next = append(r.Next, "see the changes of one app, and how to revert them: "+finding.Command("kubectl apl history", recent.Entries[0].Apps[0]))
 	case recent.More:
 		r.Verdict = "None of the latest commits changes an app."
 	default:

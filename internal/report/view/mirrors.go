@@ -27,7 +27,7 @@ func mirrorWarnings(c *appedit.ObjectChange) []report.Group {
 			pinned.Row(image.App, image.PinnedBy, image.To)
 		}
 	}
-	untagged := report.Group{Title: "NOT CHANGED: these names have no tag, so they may be no images"}
+	untagged := report.Group{Title: "NOT CHANGED: these names have no tag, so they may not be images"}
 	for _, name := range c.Untagged {
 		untagged.Row(name.App, name.Object, name.Name)
 	}
@@ -37,7 +37,7 @@ func mirrorWarnings(c *appedit.ObjectChange) []report.Group {
 // mirrorRemarks counts the images that move to a mirror, and names all registries that are still needed.
 func mirrorRemarks(c *appedit.ObjectChange) (lines []string) {
 	if len(c.Moved) > 0 {
-		lines = append(lines, "Moves "+finding.Count(len(c.Moved), "image")+". An image that an operator chooses by itself is not seen.")
+		lines = append(lines, "Moves "+finding.Count(len(c.Moved), "image")+". Images that operators choose at runtime are not included.")
 	}
 	if len(c.RegistriesInUse) > 0 {
 		lines = append(lines, "Registries that are still in use: "+strings.Join(c.RegistriesInUse, ", ")+".")

@@ -66,10 +66,10 @@ func (v View) furtherObjects(edits *appedit.Edits) (g report.Group) {
 		return v.list(report.Distinct(objects, func(o appedit.ObjectName) string { return o.Object }))
 	}
 	if c.PassedOver != nil {
-		g.Line("Passed over, because a DaemonSet belongs on every node: %s. To change one, name it as the target.", names(c.PassedOver))
+		g.Line("Skipped, because a DaemonSet is meant to run on every node: %s. To change one, name it as the target.", names(c.PassedOver))
 	}
 	if c.UnknownKinds != nil {
-		g.Line("Passed over, although they have pod settings: %s. Change each with kubectl apl edit.", names(c.UnknownKinds))
+		g.Line("Skipped custom resources that have pod settings: %s. Change each with kubectl apl edit.", names(c.UnknownKinds))
 	}
 	g.Lines = append(g.Lines, c.Notes...)
 	if edits.Refused() {
@@ -79,7 +79,7 @@ func (v View) furtherObjects(edits *appedit.Edits) (g report.Group) {
 		g.Line("The same keys also change %s.", names(c.Others))
 	}
 	if len(c.Changed) == 0 && len(c.Unchanged) > 0 {
-		g.Line("Already as wanted: %s.", names(c.Unchanged))
+		g.Line("Already up to date: %s.", names(c.Unchanged))
 	}
 	return g
 }
@@ -110,7 +110,7 @@ func (v View) FieldOrigin(o *objects.FieldOrigin) *report.Report {
 	case len(set) > 0:
 		r.Verdict = subject + " comes from " + names(set) + "."
 	case o.IsConstant:
-		r.Verdict = "The template prints " + subject + " as a constant, at " + o.Place + "."
+		r.Verdict = "The template hard-codes " + subject + ", at " + o.Place + "."
 	case o.Value != nil && len(unset) > 0:
 		r.Verdict = subject + " has the template's default."
 	case o.Value != nil:
@@ -123,7 +123,7 @@ func (v View) FieldOrigin(o *objects.FieldOrigin) *report.Report {
 		r.Summary = "It is in the app " + o.App + "; " + o.Place + "."
 	}
 	if o.Incomplete {
-		r.Summary += " The search stopped at a limit, so name a smaller field."
+		r.Summary += " The search reached its limit; specify a more specific field."
 	}
 	r.Summary = strings.Join(append([]string{r.Summary}, o.Notes...), " ")
 	shown := slices.Concat(set, unset)
@@ -134,7 +134,7 @@ func (v View) FieldOrigin(o *objects.FieldOrigin) *report.Report {
 	for _, key := range shown {
 		g := v.fieldKey(key, o.Field)
 		if key.Command == "" && o.Next == "" {
-			g.Line("No file can take an edit of it, so change it by hand.")
+			g.Line("No file can be edited automatically for this field, so change it by hand.")
 		}
 		r.Add(g)
 	}
@@ -149,7 +149,7 @@ func (v View) FieldOrigin(o *objects.FieldOrigin) *report.Report {
 func (v View) fieldKey(key objects.FieldKey, field string) report.Group {
 	g := report.Group{Title: key.Key + ": " + v.value(key.Value)}
 	if !key.Set {
-		g.Title = key.Key + " is empty, and would set it"
+		g.Title = key.Key + " is empty, but controls this field"
 	}
 	lastSegment := field[strings.LastIndexAny(field, ".]")+1:]
 	setsOtherFields := len(key.Fields) > 1 || !strings.HasSuffix(key.Fields[0], lastSegment)
@@ -169,7 +169,7 @@ func (v View) fieldKey(key objects.FieldKey, field string) report.Group {
 		g.Line("It overrides %s in %s.", v.value(hidden.Value), View{Wide: true}.Origin(hidden.Origin))
 	}
 	if key.NeedsFile {
-		g.Line("No own file of the app can take it. Other apps may read the file in this command.")
+		g.Line("The key cannot be set in a file that only this app uses. Other apps may read the file that this command edits.")
 	}
 	if key.Command != "" {
 		g.Commands = []finding.Advice{key.Command}

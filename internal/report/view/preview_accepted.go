@@ -29,7 +29,7 @@ func Accepted(p *result.Report, blocking []finding.Finding) (g report.Group) {
 		g.Line("%s could not be checked. %s", phrase.List(appsOf(same), report.Few), sentenceOf(same[0].Next))
 	}
 	if settings := SettingsToAccept(p, blocking); settings != "" {
-		g.Line("If the change is meant, add to .apl.yaml in it: %s", settings)
+		g.Line("If this is intended, add to .apl.yaml in the same change: %s", settings)
 	}
 	return g
 }

@@ -107,7 +107,7 @@ func (v View) changes(apps []result.App) (groups []report.Group, anchors map[int
 		}
 		g.Lines = append(g.Lines, v.fileLines(files)...)
 		if v.Page && len(members) == 1 && groupCount[set.apps[0]] > 1 { // A reader can open this group alone.
-			g.Line("It has more changes above, which other apps share.")
+			g.Line("The changes that this app shares with other apps are listed above.")
 		}
 		v.nameGroup(&g, members)
 		groups = append(groups, g)
@@ -261,7 +261,7 @@ func objectLabel(o result.Object) string {
 	name := objectName(o)
 	switch {
 	case o.RunsOnDeletion:
-		name += " (hook, which the deletion of the Application runs)"
+		name += " (a hook that runs when the Application is deleted)"
 	case o.Hook:
 		name += " (hook)"
 	}
@@ -355,7 +355,7 @@ func ignoredNote(f result.Field) []string {
 	case f.NotSynced:
 		return []string{"  (in ignoreDifferences: a sync keeps the live value)"}
 	case f.Ignored:
-		return []string{"  (in ignoreDifferences: it starts no sync, but a sync applies it)"}
+		return []string{"  (in ignoreDifferences: it does not trigger a sync, but the next sync applies it)"}
 	}
 	return nil
 }

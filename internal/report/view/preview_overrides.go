@@ -29,7 +29,7 @@ func (v View) overridesVerdict(apps []result.App) (g report.Group) {
 	switch fine := sum.Total - sum.Affected - sum.Unchecked; {
 	case sum.Total == 0:
 	case fine == sum.Total && fine == 1:
-		g.Line("Overrides: the only one applies as before.")
+		g.Line("The only override still applies.")
 	case fine == sum.Total:
 		g.Line("Overrides: all %d apply as before.", fine)
 	default:

@@ -38,7 +38,7 @@ func downgrades(p appedit.Promotion) report.Group {
 
 // promotionGroups lists the containers without a partner, and the images that come from another repository in the source.
 func promotionGroups(p appedit.Promotion) []report.Group {
-	unpaired := report.Group{Title: "LEFT ALONE: these containers have no partner"}
+	unpaired := report.Group{Title: "LEFT ALONE: these containers have no match in the source app"}
 	for _, name := range p.Unpaired {
 		unpaired.Row(name.App, name.Object, name.Container)
 	}
@@ -56,7 +56,7 @@ func promotionRemarks(p appedit.Promotion) []string {
 		return nil
 	}
 	if p.Assumed {
-		return []string{"The images of " + p.From + " are read from git. Its Application is not there, and can set others."}
+		return []string{"The images of " + p.From + " are read from git. Its Application is not in git, and may override these images."}
 	}
 	return []string{"The images of " + p.From + " are read from git, and not from a cluster."}
 }

@@ -153,9 +153,9 @@ func (v View) EndOfReleases(h *objecthistory.History, limit int, since string) *
 	r.Next = stepToPull(h.Behind)
 	switch {
 	case h.GoBack != "":
-		r.Next = append(r.Next, "go back to the images before the last release: "+h.GoBack)
+		r.Next = append(r.Next, "roll back to the images before the last release: "+h.GoBack)
 	case h.Undo != "":
-		r.Next = append(r.Next, WayBack("take back the last change: ", h.Undo, h.UndoNote)...)
+		r.Next = append(r.Next, WayBack("revert the last change: ", h.Undo, h.UndoNote)...)
 	default:
 		r.Outcome = h.UndoNote
 	}

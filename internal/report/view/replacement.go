@@ -29,7 +29,7 @@ func replacementSteps(apps []result.App, when, instruction string) (groups []rep
 		}
 		steps.Line("Argo CD cannot sync %s until the StatefulSet is replaced. Its pods keep running meanwhile, and keep their PVCs.", a.Name)
 		steps.Line("A PVC can only grow, and only if its StorageClass has allowVolumeExpansion.")
-		steps.Line("%s, and stop if one fails. The first waits for Argo CD, and those after the deletion check the new object.", instruction)
+		steps.Line("%s, and stop if one fails. The first command waits for Argo CD. The commands after the deletion verify the new object.", instruction)
 		failed := report.Group{Title: "IF A CHECK FAILS", Commands: []finding.Advice{a.RetryStep}}
 		failed.Line("If the StatefulSet has the old size, run the commands again.")
 		failed.Line("If it is missing, Argo CD has given up after its last retry. Make it try again, and repeat the checks:")
@@ -49,8 +49,8 @@ func replacedByHand(apps []result.App) report.Group {
 		}
 	}
 	if g.Lines != nil {
-		g.Line("No commands are known to work for this change. Delete nothing before Argo CD has the pushed commit, " +
-			"or self-heal creates the old object again. Afterwards, sync the app if the object stays missing, and check its fields.")
+		g.Line("No commands are known to work for this change. Do not delete the object until Argo CD has fetched the pushed commit, " +
+			"or self-heal recreates the old object. Afterwards, sync the app if the object stays missing, and check its fields.")
 	}
 	return g
 }

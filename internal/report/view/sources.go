@@ -24,7 +24,7 @@ func (v View) Sources(list *argoapps.List, width int) *report.Report {
 	r := sourcesHeading(list)
 	table := v.narrowSources(v.SourceTable(list.Items), width)
 	if len(list.Items) > 0 && !slices.Contains(table.Header, editsColumn) {
-		r.Summary = "-o wide shows where each app runs, and which file takes its edits."
+		r.Summary = "-o wide shows where each app runs, and which file an edit changes."
 	}
 	r.Add(table)
 	listed := list.Assumed

@@ -27,6 +27,6 @@ func (v View) CountUnknowns(r *report.Report) {
 		return
 	}
 	var line report.Group
-	line.Line("-o wide lists %s about references and namespaces that git cannot show.", finding.Count(count, "note"))
+	line.Line("-o wide lists %s about references and namespaces that cannot be verified from git.", finding.Count(count, "note"))
 	r.Groups = report.NonEmpty(append(r.Groups, line)...)
 }

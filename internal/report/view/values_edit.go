@@ -159,7 +159,7 @@ func (v View) chartSource(message string) string {
 	case fixedVersion.MatchString(source): // A tag or a version number does not move.
 		return ""
 	}
-	return "A chart comes from the cache, and its revision can have moved; --fetch updates it."
+	return "A chart comes from the cache, and may be out of date; --fetch updates it."
 }
 
 // unreadKeys lists the edited keys that a chart does not read. The first group names the apps that were not edited for
@@ -198,7 +198,7 @@ func (v View) editRemarks(edits *appedit.Edits) (lines []string) {
 	}
 	lines = append(lines, v.newVersions(edits)...)
 	if edits.Objects != nil && edits.Objects.OnlyMoved {
-		lines = append(lines, "Apps that are still inline stay as they are, by default apl-operator and the git server.")
+		lines = append(lines, "Apps that still have inline values are not changed. By default, these are apl-operator and the git server.")
 	}
 	hasSettings := edits.Objects != nil && edits.Objects.Settings != nil
 	if hasSettings && (v.Wide || edits.MissesFields()) {
@@ -218,7 +218,7 @@ func (v View) newVersions(edits *appedit.Edits) []string {
 	if apps == nil || edits.Refused() {
 		return nil
 	}
-	return []string{"The controller and CI need this release before the push: an older one may not read the new overrides.yaml of " + v.list(apps) + "."}
+	return []string{"Upgrade apl-controller and CI to this version before you push: an older version may not read the new overrides.yaml of " + v.list(apps) + "."}
 }
 
 // choices describes an edited overrides.yaml: which keys follow the platform, and which keys are left out of the

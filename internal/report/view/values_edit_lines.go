@@ -216,7 +216,7 @@ func (d *fileDiff) addValue(block []origin.Line, leaf origin.Leaf) {
 		d.addKey(block, leaf.Path, d.noteOnOverridden(leaf))
 		return
 	}
-	d.add(withNote("  "+leaf.Path+":", "a copy of "+setterOf(leaf.Overrides[0].Origin)+"'s, apart from this"))
+	d.add(withNote("  "+leaf.Path+":", "a copy of "+setterOf(leaf.Overrides[0].Origin)+"'s value, with these changes"))
 	d.add(differences...)
 }
 

@@ -38,13 +38,13 @@ func whyNotWritten(place argoapps.Place) string {
 	case place.Obstacle != "":
 		return place.Obstacle
 	case place.UnknownAppsOf != "":
-		return "the ApplicationSet " + place.UnknownAppsOf + " reads it for each cluster; pass -f with the cluster Secrets if there are no others"
+		return "the ApplicationSet " + place.UnknownAppsOf + " reads it for each cluster; pass -f with the cluster Secrets to show which clusters exist"
 	case place.IsShared():
 		return phrase.Join("; ", "it is shared", place.IgnoreAdvice())
 	case place.IsLower():
-		return "it is not the app's own, so apps outside git may read it [" + appedit.RuleNotOwn + "]"
+		return "it is not specific to this app, so apps outside git may read it [" + appedit.RuleNotOwn + "]"
 	}
-	return "it cannot take this key"
+	return "this key cannot be set there"
 }
 
 // overridden returns a sentence that names the lines of lower files which an accepted edit overrides, if there are any.

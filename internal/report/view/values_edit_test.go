@@ -81,12 +81,12 @@ func TestEditedFile(t *testing.T) {
 		"a copied list shows only the item that it lacks": {
 			changedLines("+1|env:", "+2|- name: A", "+3|- name: C"),
 			[]origin.Leaf{customLeaf("env", 1, []any{named("A"), named("C")}, []any{named("A"), named("B"), named("C")})},
-			[]string{"  env:   (a copy of the platform's, apart from this)", `-   [name=B]: {"name":"B"}`},
+			[]string{"  env:   (a copy of the platform's value, with these changes)", `-   [name=B]: {"name":"B"}`},
 		},
 		"a copied text shows only its new line": {
 			changedLines("+1|policy: |", "+2|  a", "+3|  b", "+4|  c"),
 			[]origin.Leaf{customLeaf("policy", 1, "a\nb\nc\n", "a\nb\n")},
-			[]string{"  policy:   (a copy of the platform's, apart from this)", "+   c"},
+			[]string{"  policy:   (a copy of the platform's value, with these changes)", "+   c"},
 		},
 		"a value is shown although its line is masked, as in a large file": {
 			changedLines("+9|***"),

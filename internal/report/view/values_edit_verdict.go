@@ -46,14 +46,14 @@ func (v View) refusal(edits *appedit.Edits, errors []finding.Finding) string {
 	}
 	switch {
 	case refusing != nil && len(errors) == 0: // Only the lack of a place refuses an edit without an error.
-		return "no own file of " + v.list(refusing) + " can take the edit"
+		return "no file that is specific to " + v.list(refusing) + " can be edited for this change"
 	case refusing != nil:
 		counted := "the edit of " + v.list(refusing) + " has " + finding.Count(len(errors), "error")
 		return phrase.Join(": ", counted, phrase.Cut(errors[0].Path, maxInHeading), Cause(errors[0]))
 	case edits.MissesFields():
 		return missedObjects(edits.Objects)
 	}
-	return "the edit fits none of the apps"
+	return "the edit applies to none of the apps"
 }
 
 // editWarning returns a phrase for the most serious problem of an edit that is not refused, or "" if there is no
@@ -83,7 +83,7 @@ func editWarning(edits *appedit.Edits, effect *result.Report, warnings []finding
 	case unread >= 0:
 		return "the chart does not use " + edits.Apps[unread].Unknown[0].Path
 	case idle >= 0:
-		return warnings[idle].Path + " reaches no object"
+		return warnings[idle].Path + " affects no object"
 	case len(warnings) > 0:
 		return meaningOf(warnings[0])
 	}
@@ -122,7 +122,7 @@ func danger(effect *result.Report) string {
 	case effect.MayFailSync():
 		return "may not sync"
 	case effect.MayBreak():
-		return "can break what runs"
+		return "can break running workloads"
 	}
 	return ""
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-var errLosesFields = errors.New("it would take other fields away")
+var errLosesFields = errors.New("it would remove other fields")
 
 // plan is a list of edits that a render has shown to reach some goals.
 type plan struct {
@@ -221,7 +221,7 @@ func withEdit(edits []valuesedit.ItemEdit, edit valuesedit.ItemEdit) []valuesedi
 	return edits
 }
 
-var errNotAsWanted = errors.New("the field is not as wanted")
+var errNotAsWanted = errors.New("the field does not get the requested value")
 
 // prove renders a plan, and returns an error unless all its goals hold.
 func (s *search) prove(ctx context.Context, p plan) (plan, error) {

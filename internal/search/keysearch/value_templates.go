@@ -16,7 +16,7 @@ import (
 // their place would no longer follow the keys that they read, so the search looks for those keys instead.
 
 // ErrTemplate means that the key of a Miss holds a template, and that no other key gives the field its value.
-var ErrTemplate = errors.New("it holds a template, which a constant must not replace")
+var ErrTemplate = errors.New("its value is a template, which must not be replaced by a fixed value")
 
 // countActions returns the number of template actions in the strings of a value.
 func countActions(value any) (count int) {

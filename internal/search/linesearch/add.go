@@ -59,12 +59,12 @@ func (s state) fileFor(folder string, object map[string]any) (string, error) {
 		files := slices.Sorted(maps.Keys(s.Files))
 		i := slices.IndexFunc(files, func(file string) bool { return s.Exists(file) && s.Access(file) <= Joint })
 		if i < 0 {
-			return "", fmt.Errorf("the folder %s is not the app's own; add a file there by hand, for all apps that read it", folder)
+			return "", fmt.Errorf("the folder %s is not specific to this app; add a file there by hand, for all apps that read it", folder)
 		}
 		owner = files[i]
 	}
 	if s.access(owner) > Joint {
-		return "", fmt.Errorf("%s would list it, but is not the app's own, or --file names another file; apply the new object by itself, with --file %[1]s", owner)
+		return "", fmt.Errorf("the new object must be listed in %s, which is shared or is not the file given in --file; apply the new object separately, with --file %[1]s", owner)
 	}
 	name := kubefields.NestedString(s.withoutAffixes(object), "metadata", "name")
 	stem := notInFileName.ReplaceAllString(strings.ToLower(kubefields.NestedString(object, "kind")+"-"+name), "-")
@@ -84,7 +84,7 @@ func (s state) withoutAffixes(object map[string]any) map[string]any {
 // errOfChange returns the error for a field of a new object to which the kustomization gives another value.
 func (s state) errOfChange(change treediff.Change) error {
 	if field := itempath.String(change.Path); field != "metadata.name" {
-		return fmt.Errorf("%s gives %s of the new object another value; leave that field out, or give it the value of the other objects", s.Kustomization, field)
+		return fmt.Errorf("%s overrides %s of the new object; leave that field out, or give it the value of the other objects", s.Kustomization, field)
 	}
 	return fmt.Errorf("%s would name it %v; give it that name", s.Kustomization, change.After)
 }
@@ -141,7 +141,7 @@ func (s state) addAs(ctx context.Context, file string, object map[string]any) (A
 	case err != nil:
 		return Added{}, err
 	case len(differences) == 0:
-		return Added{}, fmt.Errorf("the app would not read %s, as with include or exclude; add the file by hand", file)
+		return Added{}, fmt.Errorf("the app would not read %s, for example because of directory.include or directory.exclude; add the file by hand", file)
 	case len(differences) > 1, differences[0].Change != manifest.Added:
 		return Added{}, errors.New("the new object would change other objects too; add its file by hand")
 	}

@@ -22,9 +22,9 @@ import (
 // This file says what else an edit may change, beside its field.
 
 var (
-	errOtherFields = finding.WithNext(errors.New("other fields would change with it, as when a patch names an item by its index, or a variable is listed twice"),
+	errOtherFields = finding.WithNext(errors.New("other fields would change too, for example because a patch selects an item by index, or a variable is listed twice"),
 		"edit the files by hand")
-	errOtherOrder  = finding.WithNext(errors.New("the items would get another order"), "edit the files by hand")
+	errOtherOrder  = finding.WithNext(errors.New("the items would be reordered"), "edit the files by hand")
 	errOtherValues = finding.WithNext(errors.New("other containers or objects would get its value too"), "edit the files by hand")
 )
 

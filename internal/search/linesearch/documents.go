@@ -223,7 +223,7 @@ func (d *document) revise(text []byte, editFor func(map[string]any) (valuesedit.
 	part := parts[d.number]
 	parsed, prefix := parse(d.file, part)
 	if parsed == nil {
-		return nil, fmt.Errorf("%s is no YAML after an earlier edit", d.file)
+		return nil, fmt.Errorf("%s is not valid YAML after an earlier edit", d.file)
 	}
 	edit, err := editFor(parsed.Values)
 	if err != nil {
@@ -235,7 +235,7 @@ func (d *document) revise(text []byte, editFor func(map[string]any) (valuesedit.
 	revised, err := apply(parsed, []byte(prefix+part), edit)
 	revised = bytes.TrimPrefix(revised, []byte(prefix))
 	if json.Valid([]byte(part)) && !json.Valid(revised) {
-		return nil, finding.WithNext(fmt.Errorf("%s has it in JSON, where only existing values are changed", d.file), "edit that file by hand")
+		return nil, finding.WithNext(fmt.Errorf("%s defines it in JSON, where only existing values can be changed", d.file), "edit that file by hand")
 	}
 	if inDocument, hasLine := errors.AsType[*values.Error](err); hasLine {
 		inDocument.Line += d.linesAbove

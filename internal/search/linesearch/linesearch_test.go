@@ -203,11 +203,11 @@ func TestFind(t *testing.T) {
 		},
 		"an item before a patched index": {
 			lines: target + "  path: patch.yaml\n", files: files{patchFile: "- {op: add, path: /spec/template/spec/containers/0/env/0/value, value: x}\n"},
-			field: container + "env", value: "[{name: B}, {name: A, value: x}]", said: "other fields would change with it",
+			field: container + "env", value: "[{name: B}, {name: A, value: x}]", said: "other fields would change too",
 		},
 		"a new field in JSON": {
 			files: files{base: `{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"}, "spec": {}}`},
-			field: "spec.paused", value: "true", said: base + " has it in JSON",
+			field: "spec.paused", value: "true", said: base + " defines it in JSON",
 		},
 		"too many places": {files: files{"a/unused.yaml": strings.Repeat(web+"---\n", linesearch.MaxRenders)}, field: memory, value: "2Gi", said: linesearch.ErrStopped.Error()},
 	} {

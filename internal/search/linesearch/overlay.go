@@ -81,9 +81,9 @@ func (a attempt) checkKustomizationForm() error {
 	}
 	switch text := a.text(a.Kustomization); {
 	case !utf8.Valid(text):
-		return finding.WithNext(fmt.Errorf("%s would take this, but it is not UTF-8", a.Kustomization), "save it as UTF-8, or edit it by hand")
+		return finding.WithNext(fmt.Errorf("the edit belongs in %s, but that file is not UTF-8", a.Kustomization), "save it as UTF-8, or edit it by hand")
 	case json.Valid(text):
-		return finding.WithNext(fmt.Errorf("%s would take this, but it is JSON, where only existing values are changed", a.Kustomization),
+		return finding.WithNext(fmt.Errorf("the edit belongs in %s, but that file is JSON, where only existing values can be changed", a.Kustomization),
 			"save it as YAML, or edit it by hand")
 	}
 	return nil

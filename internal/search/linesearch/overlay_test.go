@@ -158,7 +158,7 @@ func TestOverlayTakesTheEdit(t *testing.T) {
 		},
 		"but not after one of the base": {
 			files: files{"base/kustomization.yaml": "resources: [web.yaml]\npatches:\n" + again}, steps: steps{{memory, "2Gi"}},
-			said: "other fields would change with it, as when a patch names an item by its index, or a variable is listed twice",
+			said: "other fields would change too, for example because a patch selects an item by index, or a variable is listed twice",
 		},
 		"a variable that a later JSON patch names by its index stays in place": {
 			lines: byIndex, files: files{base: threeVariables}, steps: steps{{container + "env", "+{name: D, value: d}"}},
@@ -176,7 +176,7 @@ func TestOverlayTakesTheEdit(t *testing.T) {
 		},
 		"so no earlier one can go": {
 			lines: byIndex, files: files{base: threeVariables}, steps: steps{{variable, "-"}},
-			said: "other fields would change with it, as when a patch names an item by its index, or a variable is listed twice",
+			said: "other fields would change too, for example because a patch selects an item by index, or a variable is listed twice",
 		},
 		"a list without keys is copied": {
 			steps: steps{{container + "args", "+c"}}, want: newPatch(inMain + "        args:\n        - a\n        - b\n        - c\n"), said: "args",

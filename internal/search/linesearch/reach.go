@@ -199,7 +199,7 @@ func (a attempt) firstProven(ctx context.Context, overrides []candidate) *state 
 	return nil
 }
 
-var errNotReached = errors.New("the field is not as wanted")
+var errNotReached = errors.New("the field does not get the requested value")
 
 // prove returns the state after a candidate, or an error unless that has the change and does no harm.
 func (a attempt) prove(ctx context.Context, option candidate) (state, error) {

@@ -87,7 +87,7 @@ func (e *editor) withPlatformChanges(ctx context.Context, before overridestate.A
 	case len(m.Conflicts) == 0: // Repeat the user's edit on the up-to-date override.
 		value, conflicts := treediff.Apply(treediff.Diff(old, edited), m.Value)
 		if len(conflicts) > 0 {
-			return nil, false, finding.Errorf("the override of %s lacks a change of the platform at the edited place; first run %s",
+			return nil, false, finding.Errorf("the override of %s is missing a platform change to the edited value; first run %s",
 				e.name(key), finding.Command("kubectl apl values", before.ID.String(), "--follow", e.name(key), "--write"))
 		}
 		return value, true, nil

@@ -69,7 +69,7 @@ func (e *editor) rebase(ctx context.Context, a overridestate.App, key values.Pat
 			continue
 		}
 		description := overridestate.DescribeConflict(key, conflict, e.detector.MaskPath)
-		e.note(finding.Warning, overridestate.RuleConflict, key, "your edit wins where it can: "+description, "")
+		e.note(finding.Warning, overridestate.RuleConflict, key, "your edit takes precedence where possible: "+description, "")
 	}
 	return value, merged.Conflicts, nil
 }
@@ -79,12 +79,12 @@ func (e *editor) errMergeByHand(a overridestate.App, key values.Path, conflicts 
 	needsPerson := func(c treediff.Conflict) bool { return !c.Cause.Decidable() }
 	first := conflicts[slices.IndexFunc(conflicts, needsPerson)]
 	description := overridestate.DescribeConflict(key, first, e.detector.MaskPath)
-	return finding.Errorf("the override cannot follow, because %s; merge both by hand with %s",
+	return finding.Errorf("the override cannot follow the platform, because %s; merge both by hand with %s",
 		description, finding.Command("kubectl apl edit", a.ID.String(), "--path", e.name(key)))
 }
 
 func errWithoutHistory(key values.Path, cause error) error {
-	return fmt.Errorf("the override of %s cannot follow: %w; run git fetch --unshallow, or compare it with the managed value and use --keep first", key, cause)
+	return fmt.Errorf("the override of %s cannot follow the platform: %w; run git fetch --unshallow, or compare it with the managed value and use --keep first", key, cause)
 }
 
 func (e *editor) errUnanswered(key values.Path, c treediff.Conflict) error {
@@ -144,7 +144,7 @@ func (e *editor) writeOverride(key values.Path, value any) (err error) {
 }
 
 func (e *editor) noteCopyOfDefault(key values.Path) {
-	e.note(finding.Info, RuleCopied, key, "the override is a copy of the chart's default, which is watched but not followed",
+	e.note(finding.Info, RuleCopied, key, "the override is a copy of the chart's default, so later changes to that default are reported but not merged",
 		"copy the change when an upgrade reports one")
 }
 
@@ -253,8 +253,8 @@ func (e *editor) afterSet(oldText []byte, keys []values.Path, assignments []valu
 // has copied the chart's default.
 func (e *editor) noteNewOverride(key values.Path, assignments []values.Assignment) {
 	if overridestate.IsMergeable(values.At(e.managed.Values, key)) {
-		e.note(finding.Info, RuleCopied, key, "the override replaces the whole value, so the platform's later changes of it do not arrive",
-			finding.Prose("add --follow "+finding.ShellQuote(e.name(key))+", or change a list with --append, --remove or a path by identity"))
+		e.note(finding.Info, RuleCopied, key, "the override replaces the whole value, so later platform changes to it have no effect",
+			finding.Prose("add --follow "+finding.ShellQuote(e.name(key))+", or change a list with --append, --remove or a path such as env[name=LEVEL].value"))
 		return
 	}
 	setsItem := slices.ContainsFunc(assignments, mayHaveIndex)

@@ -98,7 +98,7 @@ func (e ItemEdit) needsList() bool { return e.Operation == Append || e.Operation
 func (e ItemEdit) deleteAt(root map[string]any, path values.Path) (edited map[string]any, parent values.Path, err error) {
 	if _, found := values.Lookup(root, path); !found {
 		listCommand := e.command("values", itempath.Key(e.Path))
-		return root, nil, missingError{finding.Errorf("%s does not exist; see what does: %s", itempath.String(e.Path), listCommand)}
+		return root, nil, missingError{finding.Errorf("%s does not exist; list the existing keys: %s", itempath.String(e.Path), listCommand)}
 	}
 	edited, err = withValue(root, path, treediff.Absent{})
 	return edited, path[:len(path)-1], err
@@ -242,7 +242,7 @@ func (e ItemEdit) removeFrom(items []any) ([]any, error) {
 		return e.removeByName(items)
 	}
 	if removed > 1 && treediff.IsCommandLine(items) {
-		const format = "the value stands %d times in the command line %s; name one by its index, as in --remove %s"
+		const format = "the value appears %d times in the command line %s; name one by its index, as in --remove %s"
 		firstIndex := slices.IndexFunc(items, e.equals)
 		firstPath := slices.Concat(e.Path, treediff.Path{{Index: firstIndex, IsIndex: true}})
 		return nil, fmt.Errorf(format, removed, itempath.String(e.Path), finding.ShellQuote(itempath.String(firstPath)))
@@ -265,7 +265,7 @@ func (e ItemEdit) removeByName(items []any) ([]any, error) {
 		return nil, missingError{finding.Errorf("%s has no such item; list the items: %s", itempath.String(e.Path), listCommand)}
 	}
 	if removed > 1 {
-		return nil, fmt.Errorf("the value names %d items of %s; name one in full", removed, itempath.String(e.Path))
+		return nil, fmt.Errorf("the value matches %d items of %s; specify one in full", removed, itempath.String(e.Path))
 	}
 	return remaining, nil
 }

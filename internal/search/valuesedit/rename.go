@@ -99,7 +99,7 @@ func (e *editor) moveEdits(ctx context.Context, before overridestate.App, from, 
 	platformHasOldKeyOnly := treediff.IsAbsent(managed) && !treediff.IsAbsent(values.At(e.managed.Values, from))
 	value, fits := before.Replay(ctx, from, managed)
 	if platformHasOldKeyOnly || !fits {
-		e.note(finding.Warning, RuleCopied, to, "the override stops following, because its edits do not fit the managed value of the new key",
+		e.note(finding.Warning, RuleCopied, to, "the override stops following the platform, because its edits do not apply to the managed value of the new key",
 			finding.Prose("once the platform sets that key, check the override and use --follow "+finding.ShellQuote(e.name(to))))
 		return nil
 	}

@@ -113,7 +113,7 @@ func (e *editor) requireCurrent(ctx context.Context, a overridestate.App, key va
 		return err
 	}
 	if len(conflicts) > 0 || !values.Equal(current, override) {
-		return finding.Errorf("the override of %s hides a change of the platform; first run %s, or --keep",
+		return finding.Errorf("the override of %s keeps a platform change from taking effect; first run %s, or --keep",
 			key, finding.Command("kubectl apl values", a.ID.String(), "--follow", key.String(), "--write"))
 	}
 	return nil

@@ -16,7 +16,7 @@ func (e ItemEdit) applyInText(root map[string]any, key values.Path, text string)
 	items, isList := listIn(holder + text)
 	isBlank := strings.TrimSpace(text) == ""
 	if !isList && !isBlank {
-		return nil, nil, e.errNotEditable(key, "is a text, and no YAML list")
+		return nil, nil, e.errNotEditable(key, "is a string, and not a YAML list")
 	}
 	withList := values.With(root, key, items)
 	withList, changed, err = e.apply(withList)
@@ -33,7 +33,7 @@ func (e ItemEdit) applyInText(root map[string]any, key values.Path, text string)
 	}
 	lines, keepsHolder := strings.CutPrefix(string(revised), holder)
 	if err != nil || !keepsHolder {
-		return nil, nil, e.errNotEditable(key, "is a text whose lines cannot be changed for this edit alone")
+		return nil, nil, e.errNotEditable(key, "is a string that cannot be edited without affecting its other lines")
 	}
 	return values.With(root, key, lines), key, nil
 }

@@ -44,7 +44,7 @@ func FindApp(name string, known []app.ID) (app.ID, bool, error) {
 	case 1:
 		return matches[0], true, nil
 	}
-	return app.ID{}, false, fmt.Errorf("%q names %d apps; use one of %s", name, len(matches), list(matches))
+	return app.ID{}, false, fmt.Errorf("%q matches %d apps; use one of %s", name, len(matches), list(matches))
 }
 
 // IDs returns the app of each name. An app that is written as namespace/release need not be among the known ones.

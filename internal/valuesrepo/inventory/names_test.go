@@ -26,7 +26,7 @@ func TestIDs(t *testing.T) {
 		"harbor":        {reason: "a release name wins over a namespace and longer names", want: "harbor/harbor"},
 		"harbor-harbor": {reason: "an Application's name wins over a release name", want: "harbor/harbor"},
 		"new/app":       {reason: "a full name needs no list", want: "new/app"},
-		"cache":         {reason: "two namespaces have this release", problem: "names 2 apps; use one of mail/cache, shop/cache"},
+		"cache":         {reason: "two namespaces have this release", problem: "matches 2 apps; use one of mail/cache, shop/cache"},
 		"a-b-c":         {reason: "two apps would share this Application", problem: "use one of a/b-c, a-b/c"},
 		"gitea":         {reason: "a removed app's name must not select its database", problem: "did you mean gitea/gitea-otomi-db?"},
 		"habror":        {reason: "a typo gets a suggestion", problem: "did you mean harbor/harbor?"},

@@ -128,7 +128,7 @@ func AdviceForExcepted(id app.ID) finding.Advice {
 
 func (r *GuardResult) addChanged(u Update, s found) {
 	f := finding.Finding{Rule: RuleExceptedChanged, Severity: finding.Error, App: u.App.String(), File: u.File, Path: s.place,
-		Message: "the exception in " + layout.ConfigFile + " was given for another value"}
+		Message: "the exception in " + layout.ConfigFile + " was added for a different value"}
 	if !slices.Contains(r.Changed, f) {
 		r.Changed = append(r.Changed, f)
 	}

@@ -16,7 +16,7 @@ type passwords struct{}
 func (p *passwords) Knows(rule string) bool { return rule == "password" }
 
 func (p *passwords) hit(path values.Path, line int) settings.Hit {
-	f := finding.Finding{Rule: "password", Severity: finding.Error, Line: line, Message: "a password", Next: "accept the place under secrets: in .apl.yaml"}
+	f := finding.Finding{Rule: "password", Severity: finding.Error, Line: line, Message: "a password", Next: "add an exception under secrets: in .apl.yaml"}
 	if line == 0 {
 		f.Path = path.String()
 	}

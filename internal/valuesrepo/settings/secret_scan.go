@@ -46,7 +46,7 @@ func (p *planner) scan(data []byte) error {
 			continue
 		}
 		if f.Severity == finding.Error {
-			withFile := strings.NewReplacer("accept the place under secrets:", "accept the place, with file: "+layout.AppsFile+", under secrets:")
+			withFile := strings.NewReplacer("add an exception under secrets:", "add an exception, with file: "+layout.AppsFile+", under secrets:")
 			f.Next = f.Next.Map(withFile.Replace)
 		}
 		p.plan.Findings = append(p.plan.Findings, f)
