@@ -15,12 +15,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// Preview reports what a change does: its worst effect, the risks, the findings, and then the changes. A page puts the
-// restarts, the images and what was not compared below the changes, so that a small diff is on its first screen.
+// Preview reports what a change does: its worst effect, the risks, the findings, and then the changes. Markdown and HTML put what
+// was not compared below the changes. A comment also has the restarts and the images there, so that a small diff is on its first screen.
 func (v View) Preview(p *result.Report) *report.Report {
 	p = withLongNames(p)
 	verdict, counts := previewVerdict(p)
-	if v.Page && !v.Wide {
+	if v.isComment() {
 		p = withoutUntouched(p)
 	}
 	var findings []finding.Finding
@@ -38,14 +38,17 @@ func (v View) Preview(p *result.Report) *report.Report {
 	const touched, untouched = false, true // whether the change leaves the files of an app alone
 	unknown := []report.Group{v.notCompared(p.Apps, touched), v.changedFiles(p.Apps), {Lines: p.Notes}}
 	changes, anchors := v.changes(p.Apps)
-	if v.Page {
-		r.Add(risks.tables...)
-		r.Add(report.Group{Findings: errs})
+	errorGroup := []report.Group{{Findings: errs}}
+	warnings := []report.Group{{Findings: rest}}
+	switch {
+	case v.isComment():
+		r.Add(slices.Concat(risks.tables, errorGroup)...)
 		r.OtherFindingsAt = new(len(r.Groups))
-		r.Add(slices.Concat([]report.Group{{Findings: rest}}, changes, unknown, risks.laterTables)...)
-	} else {
-		r.Add(report.Group{Findings: errs})
-		r.Add(slices.Concat(risks.tables, []report.Group{{Findings: rest}}, unknown, changes)...)
+		r.Add(slices.Concat(warnings, changes, unknown, risks.routineTables)...)
+	case v.Page:
+		r.Add(slices.Concat(risks.tables, errorGroup, risks.routineTables, warnings, changes, unknown)...)
+	default:
+		r.Add(slices.Concat(errorGroup, risks.allTables(), warnings, unknown, changes)...)
 	}
 	r.Add(v.assumed(p.Apps))
 	counted := v.counted(p)

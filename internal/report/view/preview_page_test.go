@@ -95,6 +95,9 @@ func TestPreviewAsHTML(t *testing.T) {
 			t.Errorf("%q is missing:\n%s", want, body)
 		}
 	}
+	if !regexp.MustCompile(`(?s)>PRUNED, WITH ITS DATA<.*>RESTARTED<.*<details`).MatchString(body) {
+		t.Errorf("the risks and the restarts do not come before the changes:\n%s", body)
+	}
 	links := regexp.MustCompile(`href="#([^"]*)"`).FindAllStringSubmatch(got, -1)
 	if len(links) != 3 {
 		t.Errorf("got %d links, want those to wiki, shop and db", len(links))

@@ -58,11 +58,11 @@ type riskSection struct {
 	// summary is a sentence that counts them, or "".
 	summary  string
 	isSevere bool
-	// tables has one for each kind. On a page, those of routine risks are among the laterTables instead.
-	tables, laterTables []report.Group
+	// routineTables has the tables of the restarts and the images, and tables has one for each other kind of risk.
+	tables, routineTables []report.Group
 }
 
-func (s riskSection) allTables() []report.Group { return slices.Concat(s.tables, s.laterTables) }
+func (s riskSection) allTables() []report.Group { return slices.Concat(s.tables, s.routineTables) }
 
 func (v View) risks(apps []result.App) (section riskSection) {
 	found := v.risksByKind(apps)
@@ -74,8 +74,8 @@ func (v View) risks(apps []result.App) (section riskSection) {
 		}
 		parts = append(parts, kind.counts(list)...)
 		section.isSevere = section.isSevere || kind.isSevere
-		if table := v.riskTable(kind, list); v.Page && isRoutine(kind.RiskKind) {
-			section.laterTables = append(section.laterTables, table)
+		if table := v.riskTable(kind, list); isRoutine(kind.RiskKind) {
+			section.routineTables = append(section.routineTables, table)
 		} else {
 			section.tables = append(section.tables, table)
 		}

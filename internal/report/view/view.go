@@ -25,6 +25,9 @@ type View struct {
 // ShowsWholeChanges reports whether a preview has all lines of each change, and the manifests of added objects.
 func (v View) ShowsWholeChanges() bool { return v.Wide || v.Page }
 
+// isComment reports whether a preview is for the comment of a pull request. An HTML page always lists all entries.
+func (v View) isComment() bool { return v.Page && !v.Wide }
+
 // maxRows limits the rows of tables that are only informational.
 const maxRows = 20
 
