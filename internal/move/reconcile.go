@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/cluster/facts"
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/livefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/commit"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
@@ -70,6 +71,15 @@ type ReconcileResult struct {
 	InTheWay []string
 	// MissingCharts holds the charts for want of which apps are held.
 	MissingCharts []chart.Source
+	// Target is what the apps were rendered for. It is nil if no chart was found, and for a new cluster, which has never run
+	// the values of HEAD.
+	Target *RenderTarget
+}
+
+// RenderTarget holds what a render depends on, apart from the chart and the values.
+type RenderTarget struct {
+	Cluster facts.Cluster
+	Helm    helmversion.Major
 }
 
 // Reconcile commits the managed values and chart versions that the platform has computed since the last run.
@@ -129,6 +139,9 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 		r.write.Wait = false
 	}
 	result.MissingCharts = review.missing
+	if review.cache != nil && !review.newCluster {
+		result.Target = &RenderTarget{Cluster: review.known, Helm: review.helm}
+	}
 	result.OperatorStopped = fromOperator && platform.Stopped()
 	pauser := r.newPushPauser(ctx, request)
 	if plan.Held() {

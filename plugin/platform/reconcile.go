@@ -11,9 +11,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster"
+	"github.com/kubectl-apl/kubectl-apl/internal/edit/reconcileeffect"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/reconcile"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/plugin/cli"
@@ -157,7 +159,15 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 		ending.Text = strings.Replace(ending.Text, cli.NothingToDo().Text, "Nothing to write.", 1)
 		ending.Next = cli.RunAgain
 	}
-	r := o.View().Reconcile(plan)
+	planned := reconcileeffect.Result{Plan: plan}
+	if o.showsEffect(result) {
+		options := source.Options{Charts: o.charts.Dir, Cache: o.charts.CacheDir(), Fetch: !o.charts.Offline}
+		planned, err = reconcileeffect.Preview(ctx, deps, result, options)
+		if err != nil {
+			return err
+		}
+	}
+	r := o.View().Reconcile(planned)
 	// Answers has a command to suggest for each override that keeps an old setting.
 	keepsOldSetting := len(result.Answers) > 0
 	keepsOldGuard := len(result.InTheWay) > 0
@@ -179,7 +189,13 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	}
 	blocked := result.Status == move.Held || plan.Blocked() || keepsOldGuard
 	differs := o.check && (plan.IsBehind() || result.OperatorStopped)
-	return o.Finish(r, plan, blocked || differs || keepsOldSetting, ending)
+	return o.Finish(r, planned, blocked || differs || keepsOldSetting, ending)
+}
+
+// showsEffect reports whether the report opens with what the commit would do to the objects. --check only answers whether git is
+// behind, so it does not spend that time.
+func (o *reconcileOptions) showsEffect(result move.ReconcileResult) bool {
+	return result.Status == move.Planned && result.Target != nil && !o.check
 }
 
 // pushStep returns the command that pushes the commit of this run. Unlike git push, it pauses an app whose chart and values

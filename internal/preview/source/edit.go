@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 )
 
 // OpenEdit returns a repo whose sides are the work tree with other texts of some files. Nothing is written. Options.Dir
@@ -27,6 +28,28 @@ func OpenEdit(ctx context.Context, o Options, before, after map[string][]byte) (
 		r.Base.Tree = r.Work.Tree.With(before)
 	}
 	r.Work.Tree = r.Work.Tree.With(before).With(after)
+	r.Work.revision = nextCommit
+	return r, nil
+}
+
+// OpenPlanned returns a repo whose sides are HEAD, and the commit that some changes would add to it. Uncommitted files of the work
+// tree are on neither side. The caller must call Close.
+func OpenPlanned(ctx context.Context, o Options, changes []gitrepo.Change) (*Repo, error) {
+	o.Base = Head
+	r, err := Open(ctx, o)
+	if err != nil {
+		return nil, err
+	}
+	written := map[string][]byte{}
+	var deleted []string
+	for _, change := range changes {
+		if change.Delete {
+			deleted = append(deleted, change.Path)
+		} else {
+			written[change.Path] = change.Data
+		}
+	}
+	r.Work.Tree = r.Base.Tree.without(deleted).With(written)
 	r.Work.revision = nextCommit
 	return r, nil
 }

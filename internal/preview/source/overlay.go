@@ -41,6 +41,18 @@ func (t *Tree) With(files map[string][]byte) *Tree {
 	return overlaid
 }
 
+// without returns a copy of the tree that does not have the given files.
+func (t *Tree) without(names []string) *Tree {
+	entries := maps.Clone(t.files)
+	maps.Copy(entries, t.replaced)
+	for _, name := range names {
+		delete(entries, name)
+	}
+	rest := newTree(entries, t.read)
+	rest.note = t.note
+	return rest
+}
+
 // asStored returns a new text of a file with LF, if git stores the file with LF. The text then has CRLF from a checkout with
 // core.autocrlf, and Argo CD will not see those line endings.
 func (t *Tree) asStored(name string, data []byte) []byte {

@@ -56,6 +56,22 @@ func TestWithTwice(t *testing.T) {
 	}
 }
 
+func TestWithout(t *testing.T) {
+	entries := map[string]entry{"a/only": {id: "1"}, "edited": {id: "2"}, "kept": {id: "3"}}
+	tree := newTree(entries, func(string, entry) ([]byte, error) { return []byte("old"), nil })
+	rest := tree.With(map[string][]byte{"edited": []byte("new")}).without([]string{"a/only", "unknown"})
+	repo := &Repo{Base: &Side{Tree: tree}, Work: &Side{Tree: rest}}
+	if diff := cmp.Diff([]string{"a/only", "edited"}, repo.Changed()); diff != "" {
+		t.Errorf("changed files (-want +got):\n%s", diff)
+	}
+	if _, err := rest.Stat("a"); err == nil {
+		t.Error("the folder of the deleted file still exists")
+	}
+	if got := string(rest.Peek("edited")); got != "new" {
+		t.Errorf("the edited file has %q, want the new text", got)
+	}
+}
+
 func TestWithKeepsTheStoredLineEndings(t *testing.T) {
 	for name, tc := range map[string]struct{ stored, want string }{
 		"git has converted the checkout": {stored: "old\n", want: "new\n"},

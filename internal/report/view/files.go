@@ -4,13 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/collect"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/export"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/publish"
-	"github.com/kubectl-apl/kubectl-apl/internal/move/reconcile"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -81,36 +79,6 @@ func (v View) artifactGroups(plan *publish.Plan) []report.Group {
 		}
 	}
 	return []report.Group{table, empty}
-}
-
-// Reconcile reports the apps whose files differ from what the platform computes.
-func (v View) Reconcile(plan *reconcile.Plan) *report.Report {
-	table := report.Table("", "APP", "ACTION", "FILES", "REASON").With(report.Name, report.Name, report.Name, report.Prose)
-	files, inputs := report.Table("FILES").With(report.Name, report.File), report.Group{}
-	findings := slices.Clone(plan.Findings)
-	for _, a := range plan.Apps {
-		findings = append(findings, withApp(a.App, a.Findings)...)
-		if v.Wide || len(a.Files) > 0 && a.Action != reconcile.Same || a.Action == reconcile.Skipped && len(a.Findings) == 0 {
-			table.Row(a.App, string(a.Action), strconv.Itoa(len(a.Files)), a.Reason)
-		}
-		for _, f := range a.Files {
-			files.Row(string(f.Change), f.Path)
-		}
-	}
-	if plan.Guard != nil {
-		files.Row(string(plan.Guard.Change), plan.Guard.Path)
-	}
-	for _, input := range plan.Inputs {
-		inputs.Line("Changed input: %s", input)
-	}
-	inputs.Lines = append(inputs.Lines, managedFrom(plan.ManagedFrom)...)
-	groups := []report.Group{table, v.limit(files), inputs}
-	if plan.Artifacts != nil {
-		findings = append(findings, artifactFindings(plan.Artifacts)...)
-		groups = append(groups, v.artifactsPart(plan.Artifacts)...)
-	}
-	verdict := tally(plan.Apps, "app", func(a reconcile.App) string { return string(a.Action) })
-	return newReport(verdict+" Platform version: "+cmp.Or(plan.Version, "unknown")+".", findings, groups...)
 }
 
 // Export reports the files of an export, and what it leaves out.
