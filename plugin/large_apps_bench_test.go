@@ -174,6 +174,7 @@ stringData: {url: {{ printf "amqp://app:%s@broker" .Values.backends.broker.login
 // BenchmarkRenderLargeApp compares the CPU time of render with helm template, for 702 objects and five value files. A value that
 // looks generated reaches both a Secret and the ConfigMaps, another reaches no Secret, and a template depends on the order of keys.
 // Each of the three takes one more render.
+// The app imitates the chart swh of SoftwareHeritage/swh-charts at 7c04e8d7, for which the goal is a ratio of 1.5.
 //
 //bench:bound
 func BenchmarkRenderLargeApp(b *testing.B) {
@@ -215,6 +216,7 @@ const servicePatch = `- target: {kind: Deployment, name: %s}
 
 // BenchmarkSetImageLargeOverlay compares the CPU time of set image with one kustomize build of the overlay, which has 144 objects.
 // The base has Secrets, and a second overlay has the same images and four times the patches.
+// It imitates the overlay prod of Halildeu/platform-k8s-gitops at bf4a42d1, for which the goal is a ratio of 3.
 //
 //bench:bound
 func BenchmarkSetImageLargeOverlay(b *testing.B) {

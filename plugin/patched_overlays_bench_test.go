@@ -104,6 +104,7 @@ func patchedOverlayFiles() map[string]string {
 
 // BenchmarkPatchedOverlays compares the CPU time of two commands with kustomize build of each affected overlay, before and after the
 // change. Set changes a memory limit in the JSON patch of one overlay. Diff previews a limit in the base, which both overlays override.
+// The repository imitates Integration-Project-2026-Groep-2/k8s-manifests.
 //
 //bench:bound
 func BenchmarkPatchedOverlays(b *testing.B) {

@@ -28,6 +28,7 @@ func operatorManifests(name, password string) string {
 // BenchmarkRenderAmongOperators compares the CPU time of render for one small app with that of get. The repository has ten
 // operators with four overlays each. The app's ConfigMap has a value of each operator's Secret, so render has to search them all.
 // One operator generates a further Secret, which takes a build.
+// The repository imitates cybozu-go/neco-apps at 50764bc8.
 //
 //bench:bound
 func BenchmarkRenderAmongOperators(b *testing.B) {

@@ -32,6 +32,7 @@ func BenchmarkValuesSet(b *testing.B) {
 
 // BenchmarkValuesSetOnRelease is like BenchmarkValuesSet for App Platform v6.6.0, whose charts are read from a clone. The edit
 // searches the charts of the other 47 apps for its object, and that of external-secrets also for two CRDs.
+// That search keeps it above the goal, which is a ratio of 2, and 3 for the small chart of metrics-server.
 //
 //bench:bound
 func BenchmarkValuesSetOnRelease(b *testing.B) {

@@ -31,6 +31,8 @@ const (
 // BenchmarkLoad asks the webhook over the loopback as an API server does, about ConfigMaps that are all different. It
 // first finds the rate that the webhook can answer, and takes the p99 at a quarter of that. Nearer to the limit, the p99
 // would measure the queue. The servers answer in turns, so that what else the machine does hits both.
+// The webhook misses both bounds. The baseline parses the values once. The webhook parses them as Helm does, parses them again for
+// their lines and comments, and then scans and validates them.
 //
 //bench:bound
 func BenchmarkLoad(b *testing.B) {

@@ -79,7 +79,7 @@ func (p *placer) misplaced(o *object) (misplaced, bool) {
 		return misplaced{o.kind, "kind", "platform Applications have their own folder", p.move(o, want)}, true
 	case known && !namespaced:
 		id.Namespace = ""
-	case app.IsTeam(id.Namespace):
+	case app.IsTeam(id.Namespace): // An Application for this folder would prune the team's own resources.
 		return misplaced{o.namespace, "metadata.namespace", "its namespace belongs to a team",
 			"remove it, and deploy it with the team's own Applications"}, true
 	case known && id.Namespace == "":

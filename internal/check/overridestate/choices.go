@@ -41,7 +41,7 @@ func (c Choices) Followed() (keys []values.Path) {
 	return keys
 }
 
-// Follows reports whether a key follows the platform.
+// Follows reports whether a key follows the platform. A list that was set as a whole does not, since it may be shorter on purpose.
 func (c Choices) Follows(key values.Path) bool {
 	_, found := c.follow[key.String()]
 	return found

@@ -8,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/environment"
 )
 
-// This file tells from their paths which files are for one app. docs/reference/own-repository.md has the rule.
+// This file tells from their paths which files are for one app. docs/reference/files.md has the rule.
 
 // appName is the name of an Application, which gives paths their marks.
 type appName struct {
