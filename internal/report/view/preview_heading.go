@@ -31,13 +31,12 @@ func worstEffect(apps []result.App) string {
 		noEffect += " that was compared"
 	}
 	apps = group.Where(apps, func(a result.App) bool { return concernsChange(a) && !isOnlyOldFailure(a) })
-	isFailure := func(a result.App) bool { return a.Result == result.Failed }
 	return cmp.Or(
 		riskWords(apps, syncrisk.DataLoss, syncrisk.OlderDatabase, syncrisk.NewerDatabase),
 		appWordsWithCause(apps, result.App.StartsToFail, "Breaks the rendering of "),
 		riskWords(apps, syncrisk.Refused, syncrisk.Immutable, syncrisk.BrokenReference),
 		riskWords(apps, syncrisk.PodSecurity, syncrisk.LimitRange, syncrisk.Conflict, syncrisk.BreakingCRD, syncrisk.LeavesNodes),
-		appWordsWithCause(apps, isFailure, "Does not repair the rendering of "),
+		remainingFailureWords(apps),
 		findingWords(apps, "Error", isError),
 		findingWords(apps, "Warning", mayFail),
 		appWords(apps, func(a result.App) bool { return a.Result == result.Removed }, "Removes the app "),
@@ -75,11 +74,35 @@ func appWordsWithCause(apps []result.App, isSelected func(result.App) bool, verb
 	if i < 0 {
 		return ""
 	}
-	cause := apps[i].Why()
-	if n := slices.IndexFunc(apps[i].Findings, isError); n >= 0 {
-		cause = apps[i].Findings[n].Message
+	return withCause(appWords(apps, isSelected, verb), whyNotRendered(apps[i]))
+}
+
+func whyNotRendered(a result.App) string {
+	if i := slices.IndexFunc(a.Findings, isError); i >= 0 {
+		return a.Findings[i].WithRemark("").Message
 	}
-	return withCause(appWords(apps, isSelected, verb), cause)
+	return a.Why()
+}
+
+// remainingFailureWords names the first app that renders neither before nor after the change, or returns "". The change need not be
+// meant for that app, so the words name the changed file that the app reads.
+func remainingFailureWords(apps []result.App) string {
+	failed := group.Where(apps, func(a result.App) bool { return a.Result == result.Failed })
+	if len(failed) == 0 {
+		return ""
+	}
+	first := failed[0]
+	words := "Affects " + first.Name + ", which already fails to render"
+	switch {
+	case first.Rendering == result.FailsLess:
+		words = "Fixes one error of " + first.Name + ", which still fails to render"
+	case len(first.Unproven) > 0:
+		words = "Changes " + first.Unproven[0] + ", which " + first.Name + " reads, but that app already fails to render"
+	}
+	if len(failed) > 1 {
+		words += " (like " + finding.Count(len(failed)-1, "other app") + ")"
+	}
+	return withCause(words, whyNotRendered(first))
 }
 
 func isError(f finding.Finding) bool { return f.Severity == finding.Error }

@@ -154,7 +154,7 @@ func TestPreviewHeading(t *testing.T) {
 	for want, apps := range map[string][]result.App{
 		"❌ Deletes the PersistentVolumeClaim shop/web, with its data (2 of 2 apps change).": {failed("blog", false), changed(newImage, loss)},
 		"❌ Breaks the rendering of new: bad YAML (":                                         {failed("old", true), failed("new", false)},
-		"❌ Does not repair the rendering of old: bad YAML (":                                {failed("old", true)},
+		"❌ Affects old, which already fails to render: bad YAML (":                          {failed("old", true)},
 		"❌ Breaks a reference of the Deployment shop/web: no ConfigMap a (": {failed("old", true),
 			changed(object("Deployment", manifest.Changed, syncrisk.Risk{Kind: syncrisk.BrokenReference, Reason: "no ConfigMap a"}))},
 		"❌ May stop the sync of shop at the Job shop/web: an immutable field changes (": {

@@ -1,0 +1,24 @@
+package view
+
+import (
+	"testing"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+func TestHeadingForAnAppThatAlreadyFails(t *testing.T) {
+	failure := finding.Finding{Severity: finding.Error, Message: "bad YAML"}.WithRemark("it fails in the base too")
+	failed := func(name string, rendering result.Rendering, unproven ...string) result.App {
+		return result.App{Name: name, Result: result.Failed, Rendering: rendering, Unproven: unproven, Findings: []finding.Finding{failure}}
+	}
+	for want, apps := range map[string][]result.App{
+		"Changes prod.yaml, which dev reads, but that app already fails to render: bad YAML": {failed("dev", result.FailsAlike, "prod.yaml")},
+		"Fixes one error of dev, which still fails to render: bad YAML":                      {failed("dev", result.FailsLess)},
+		"Affects dev, which already fails to render (like 1 other app): bad YAML":            {failed("dev", result.FailsAlike), failed("qa", result.FailsAlike)},
+	} {
+		if got := worstEffect(apps); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
