@@ -46,7 +46,10 @@ func (v View) Sources(list *argoapps.List, width int) *report.Report {
 		unparsed.Items = append(unparsed.Items, file+": "+graph.UnparsedCause+"; "+graph.UnparsedAdvice)
 	}
 	r.Add(unparsed)
-	r.Next = []finding.Advice{finding.Command("kubectl apl get --workloads")}
+	isSetWithProblem := func(a argoapps.Listed) bool { return a.Set != "" && a.Problem != "" }
+	if !slices.ContainsFunc(list.Assumed, isSetWithProblem) { // That command would fail, and the problem has its own advice.
+		r.Next = []finding.Advice{finding.Command("kubectl apl get --workloads")}
+	}
 	if slices.ContainsFunc(all, func(a argoapps.Listed) bool { return a.HasValues }) {
 		r.Next = []finding.Advice{finding.Command("kubectl apl values APP --search TEXT")}
 	}
