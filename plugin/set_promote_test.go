@@ -113,7 +113,7 @@ func TestPromote(t *testing.T) {
 		"a tag in place of a digest": {
 			files: overlays(webAs("web", "shop"), "images: [{name: shop, newTag: '2'}]", "images:\n- name: shop\n  digest: "+digest+"\n"), code: 1, want: "^Refused.*would lose its digest",
 		},
-		"a tag that can move": {files: plain(webAs("web", "shop:latest"), webAs("web", "shop:1")), code: 1, want: "^Refused.*can move"},
+		"a tag that can move": {files: plain(webAs("web", "shop:latest"), webAs("web", "shop:1")), code: 1, want: "^Refused.*mutable or placeholder"},
 		"a custom resource of an unknown kind": {
 			files: overlays(webAs("web", "shop")+scaledJob, "images: [{name: shop, newTag: '2'}]", "images: [{name: shop, newTag: '1'}]"),
 			want:  "^OK", images: "shop:2 shop:2", //nolint:dupword // Both containers get the tag.

@@ -85,8 +85,8 @@ func TestEditFails(t *testing.T) {
 		request EditRequest
 		want    string
 	}{
-		"a reason with a password":          {request: EditRequest{Request: setting("replicas=3"), Reason: "password: warm-kettle-19"}, want: "-m seems to hold a secret"},
-		"a reason with the app's secret":    {text: "seed: " + generated, request: EditRequest{Request: setting("replicas=3"), Reason: "was " + generated}, want: "-m seems to hold a secret"},
+		"a reason with a password":          {request: EditRequest{Request: setting("replicas=3"), Reason: "password: warm-kettle-19"}, want: "-m seems to contain a secret"},
+		"a reason with the app's secret":    {text: "seed: " + generated, request: EditRequest{Request: setting("replicas=3"), Reason: "was " + generated}, want: "-m seems to contain a secret"},
 		"Helm 4 would merge two documents":  {text: "limit: 1\n---\nreplicas: 2\n", request: EditRequest{Request: forHelm4}, want: "0.yaml has more than one YAML document"},
 		"a key cannot stand below a scalar": {text: "limit: 1\n", request: EditRequest{Request: setting("limit.a=1")}, want: "0.yaml:1:1: cannot set limit.a"},
 	} {

@@ -21,7 +21,7 @@ func TestRoundsOfTheOperator(t *testing.T) {
 	}{
 		"it has failed":                {liveapps.OperatorRound{Error: "no storage class"}, 1, "failed: no storage class", 1},
 		"it was paused after that":     {liveapps.OperatorRound{Error: "no storage class"}, 0, "is paused", 0},
-		"the right to read is missing": {liveapps.OperatorRound{Unknown: "forbidden"}, 1, "cannot tell whether the rounds", 0},
+		"the right to read is missing": {liveapps.OperatorRound{Unknown: "forbidden"}, 1, "cannot tell whether the reconciliations", 0},
 	} {
 		in := status.Input{Operator: cluster.Operator{Found: true, Replicas: test.replicas}, OperatorRound: test.round, Detector: secret.New()}
 		report, err := status.New(t.Context(), in)

@@ -61,7 +61,7 @@ func TestComputedSides(t *testing.T) {
 		},
 		"an outdated managed file is no part of the change": {
 			base: files{harborManaged: "limits: {memory: 512Mi}\n"}, edits: files{harborSettings: moreMemory},
-			before: []string{harborManaged, db, team}, after: []string{harborManaged, db, team}, note: "managed files of these apps differ from that in the base: harbor/harbor",
+			before: []string{harborManaged, db, team}, after: []string{harborManaged, db, team}, note: "managed files of these apps differ: harbor/harbor",
 		},
 		"the change can bring the computed values along": {
 			edits:  files{harborSettings: moreMemory, harborManaged: "limits:\n  memory: 2Gi\n"},
@@ -74,7 +74,7 @@ func TestComputedSides(t *testing.T) {
 		"the copy of an edited raw value goes": {
 			base:   files{harborSettings: spec("enabled: true", "_rawValues: {replicas: 1}"), harborCustom: "replicas: 1\nown: true\n"},
 			edits:  files{harborSettings: spec("enabled: true", "_rawValues: {replicas: 2}")},
-			before: []string{harborManaged, db, team}, after: []string{harborCustom, harborManaged, db, team}, note: "old copy",
+			before: []string{harborManaged, db, team}, after: []string{harborCustom, harborManaged, db, team}, note: "outdated copy",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -177,7 +177,7 @@ func (a *applier) overlayManaged(id app.ID) {
 	}
 	a.Base.Files[name] = was.text
 	if !valuesinput.SameMeaning(textBefore, was.text) {
-		a.note(id, "The comparison starts from what helmfile computes, because the managed files of these apps differ from that in the base")
+		a.note(id, "The comparison starts from what helmfile computes, because the base's managed files of these apps differ")
 	}
 }
 

@@ -127,7 +127,7 @@ func verdictCaveats(p *result.Report, apps []result.App) string {
 		caveats += fmt.Sprintf(" The effect of %s is unknown.", finding.Count(len(files), "path"))
 	}
 	if names := appNames(apps, func(a result.App) bool { return a.Assumptions != nil && a.MayBeAffected() }); names != nil {
-		caveats += fmt.Sprintf(" For %s, that rests on an assumption.", finding.Count(len(names), "app"))
+		caveats += fmt.Sprintf(" The result for %s is based on an assumption.", finding.Count(len(names), "app"))
 	}
 	if warnings := p.Warnings(); warnings > 0 {
 		caveats += " " + finding.Count(warnings, "warning") + "."
@@ -271,13 +271,13 @@ func (v View) counted(p *result.Report) (g report.Group) {
 		g.Line("Not shown: %s.", finding.Count(checksums, "changed checksum annotation"))
 	}
 	if names := appNames(apps, func(a result.App) bool { return a.Hooks != nil }); names != nil {
-		g.Line("The sync runs the unchanged hooks of %s again.", v.list(names))
+		g.Line("The sync reruns the unchanged hooks of %s.", v.list(names))
 	}
 	if names := appNames(apps, func(a result.App) bool { return a.Random > 0 }); random > 0 {
-		g.Line("Left out as random in each render: %s of %s.", finding.Count(random, "field"), v.list(names))
+		g.Line("Left out (random on every render): %s of %s.", finding.Count(random, "field"), v.list(names))
 	}
 	if names := appNames(apps, func(a result.App) bool { return a.Unchecked > 0 }); unchecked > 0 {
-		g.Line("Not checked for what the API server refuses: %s of %s.", finding.Count(unchecked, "object"), v.list(names))
+		g.Line("Not checked against the API server's validation: %s of %s.", finding.Count(unchecked, "object"), v.list(names))
 	}
 	return g
 }

@@ -29,7 +29,7 @@ func TestPreviewStatesAssumptions(t *testing.T) {
 	for format, text := range map[string]string{"text": new(report.Text).Render(r), "Markdown": report.Markdown(r), "HTML": page} {
 		text = strings.ReplaceAll(text, `\`, "")
 		for _, want := range []string{
-			"For 2 apps, that rests on an assumption.",
+			"The result for 2 apps is based on an assumption.",
 			"shop, wiki: the only cluster is the local one; to replace this assumption, pass -f with Secrets",
 		} {
 			if !strings.Contains(text, want) {
