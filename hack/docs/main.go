@@ -1,5 +1,6 @@
 // Command docs generates DIR/commands from the cobra commands, and DIR/rules and two tables of the manual from
-// internal/model/rules. To run it: go run ./hack/docs DIR
+// internal/model/rules. It generates DIR/reference/json.md from the Go files of the module that contains DIR.
+// To run it: go run ./hack/docs docs
 package main
 
 //go:generate go run . ../../docs
@@ -27,7 +28,12 @@ func main() {
 		os.Exit(2)
 	}
 	dir := os.Args[1]
-	err := errors.Join(writeCommands(filepath.Join(dir, "commands")), writeRules(filepath.Join(dir, "rules")), writeTerms(dir))
+	err := errors.Join(
+		writeCommands(filepath.Join(dir, "commands")),
+		writeRules(filepath.Join(dir, "rules")),
+		writeTerms(dir),
+		writeJSON(filepath.Join(dir, "reference", "json.md"), os.DirFS(filepath.Join(dir, ".."))),
+	)
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "error:", err)
 		os.Exit(2)
