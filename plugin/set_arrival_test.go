@@ -185,7 +185,7 @@ func TestAppOnAnotherBranch(t *testing.T) {
 	git := gittest.Repo{Dir: r.dir}
 	git.Git(t, "branch", "prod")
 	r.expect(t, "why deployment/web replicas", 0, "shop follows the branch prod, and main is checked out")
-	r.expect(t, "set replicas deployment/web 2", 0, "^Warning: the app follows another branch.*git switch prod")
+	r.expect(t, "set replicas deployment/web 2", 0, "^Warning: the app tracks another branch.*git switch prod")
 	git.Git(t, "switch", "-q", "prod")
 	r.expect(t, "set replicas deployment/web 3", 0, "^OK")
 	git.Git(t, "switch", "-qc", "more-pods")

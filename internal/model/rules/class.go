@@ -41,13 +41,13 @@ func (r Rule) WarningClass() Class {
 func (r Rule) OnWrite() string {
 	var sentences []string
 	if strings.Contains(r.Severity, "error") {
-		sentences = append(sentences, "An error ("+string(r.ErrorClass())+") "+onError(r.ErrorClass()))
+		sentences = append(sentences, "An error (class "+string(r.ErrorClass())+") "+onError(r.ErrorClass()))
 	}
 	if strings.Contains(r.Severity, "warning") {
-		sentences = append(sentences, "A warning ("+string(r.WarningClass())+") "+onWarning(r.WarningClass(), r.consent()))
+		sentences = append(sentences, "A warning (class "+string(r.WarningClass())+") "+onWarning(r.WarningClass(), r.consent()))
 	}
 	if strings.Contains(r.Severity, "info") {
-		sentences = append(sentences, "A note (notice) stops no write.")
+		sentences = append(sentences, "A note (class notice) does not block the change.")
 	}
 	return strings.Join(sentences, " ")
 }
@@ -60,26 +60,29 @@ func (r Rule) consent() string {
 	return "--yes"
 }
 
+const blocks = "blocks the change, even with `--yes`."
+
 func onError(class Class) string {
 	if class == Leak {
-		return "refuses the write, also with `--yes`. Only an exception in `.apl.yaml` accepts a secret."
+		return blocks + " To accept a secret, add an exception to `.apl.yaml`."
 	}
-	return "refuses the write, also with `--yes`."
+	return blocks
 }
 
 func onWarning(class Class, consent string) string {
-	asks := "makes a command ask before it writes, if the change brings it. Without a terminal, the answer is No, unless you pass `" + consent + "`. "
-	const unattended = "`reconcile`, `collect` and the controller hold the app"
+	prompts := "makes the command prompt for confirmation, if your change introduces the problem. " +
+		"Without a terminal, the command writes nothing unless you pass `" + consent + "`. "
+	const unattended = "`reconcile`, `collect` and the controller skip the app"
 	switch class {
 	case Leak:
 		return onError(class)
 	case Unchecked:
-		return "refuses the write, also with `--yes`. " + unattended + ", if it has overrides."
+		return blocks + " " + unattended + " if it has overrides."
 	case Harm:
-		return asks + unattended + "."
+		return prompts + unattended + "."
 	case Futile:
-		return asks + unattended + ", if it has overrides."
+		return prompts + unattended + " if it has overrides."
 	default:
-		return "stops no write."
+		return "does not block the change."
 	}
 }

@@ -6,7 +6,8 @@ rules:
   meaning: a Secret with data
   cause: An embedded resource of kind Secret has `data` or `stringData`. Base64 does not protect it in git.
   fix: >-
-    Use a SealedSecret or an ExternalSecret. If the value may be in git, accept it under `secrets:` in `.apl.yaml`.
+    Use a SealedSecret or an ExternalSecret. If the value is safe to store in git, accept it under `secrets:` in
+    `.apl.yaml`.
   example: |-
     extraObjects:
     - apiVersion: v1
@@ -20,8 +21,8 @@ rules:
   cause: >-
     The text contains a private key: PEM, base64-encoded PEM, a JSON Web Key, or an age, PuTTY or SSH2 key.
   fix: >-
-    Store the key in a Secret and refer to it by name. If the value may be in git, accept it under `secrets:` in
-    `.apl.yaml`.
+    Store the key in a Secret and refer to it by name. If the value is safe to store in git, accept it under `secrets:`
+    in `.apl.yaml`.
   example: |-
     kubectl create secret tls web-tls -n shop --cert=tls.crt --key=tls.key
 
@@ -31,8 +32,8 @@ rules:
   meaning: registry credentials in a Docker config
   cause: A Docker config contains the login for an image registry.
   fix: >-
-    Store it in a Secret and list that under `imagePullSecrets`. If the value may be in git, accept it under `secrets:`
-    in `.apl.yaml`.
+    Store it in a Secret and list that under `imagePullSecrets`. If the value is safe to store in git, accept it under
+    `secrets:` in `.apl.yaml`.
   example: |-
     imagePullSecrets:
     - name: registry-login
@@ -44,8 +45,8 @@ rules:
   cause: >-
     A URL contains a password or another part that grants access, such as a SAS signature or the end of a webhook path.
   fix: >-
-    Read the credentials, or the whole URL, from a Secret. If the value may be in git, accept it under `secrets:` in
-    `.apl.yaml`.
+    Read the credentials, or the whole URL, from a Secret. If the value is safe to store in git, accept it under
+    `secrets:` in `.apl.yaml`.
   example: |-
     database: postgres://shop:warm-kettle-19@db:5432/shop
 
@@ -54,7 +55,7 @@ rules:
   class: leak
   meaning: credentials in an Authorization header
   cause: An Authorization header has literal credentials, such as a bearer token.
-  fix: Read the header from a Secret. If the value may be in git, accept it under `secrets:` in `.apl.yaml`.
+  fix: Read the header from a Secret. If the value is safe to store in git, accept it under `secrets:` in `.apl.yaml`.
   example: |-
     headers:
       Authorization: Bearer warm-kettle-19
@@ -67,8 +68,8 @@ rules:
     The text contains a hash in htpasswd, `/etc/shadow`, LDAP, PostgreSQL, Django or Argon2 format. Anyone who has it
     can guess passwords offline.
   fix: >-
-    Store the hash in a Secret and refer to it by name. If the value may be in git, accept it under `secrets:` in
-    `.apl.yaml`.
+    Store the hash in a Secret and refer to it by name. If the value is safe to store in git, accept it under `secrets:`
+    in `.apl.yaml`.
   example: |-
     kubectl create secret generic web-auth -n shop --from-file=auth=.htpasswd
 
@@ -80,8 +81,8 @@ rules:
     A key such as `password` or `apiToken` has a literal value, or a value nested under a key such as `secrets` looks
     like a secret.
   fix: >-
-    Use the chart's option for an existing Secret, often `existingSecret`. If the value may be in git, accept it under
-    `secrets:` in `.apl.yaml`.
+    Use the chart's option for an existing Secret, often `existingSecret`. If the value is safe to store in git, accept
+    it under `secrets:` in `.apl.yaml`.
   example: |-
     # .apl.yaml, at the root of the values repo
     secrets:
@@ -96,7 +97,7 @@ rules:
   meaning: plaintext value in a secret-like variable
   cause: >-
     An entry with `name` and `value`, such as an environment variable, has a secret-like name and a literal value.
-  fix: Use `valueFrom.secretKeyRef`. If the value may be in git, accept it under `secrets:` in `.apl.yaml`.
+  fix: Use `valueFrom.secretKeyRef`. If the value is safe to store in git, accept it under `secrets:` in `.apl.yaml`.
   example: |-
     env:
     - name: DB_PASSWORD
@@ -109,8 +110,8 @@ rules:
   meaning: secret in a command-line argument
   cause: An argument with a secret-like name has a literal value.
   fix: >-
-    Pass it through an environment variable from a Secret. If the value may be in git, accept it under `secrets:` in
-    `.apl.yaml`.
+    Pass it through an environment variable from a Secret. If the value is safe to store in git, accept it under
+    `secrets:` in `.apl.yaml`.
   example: |-
     args:
     - --password=warm-kettle-19   # use --password=$(DB_PASSWORD)
@@ -122,8 +123,8 @@ rules:
   cause: >-
     A `-D` property with a secret-like name has a literal value. The JDK's default, `changeit`, is only a warning.
   fix: >-
-    Pass it through an environment variable from a Secret. If the value may be in git, accept it under `secrets:` in
-    `.apl.yaml`.
+    Pass it through an environment variable from a Secret. If the value is safe to store in git, accept it under
+    `secrets:` in `.apl.yaml`.
   example: |-
     javaOpts: -Djavax.net.ssl.keyStorePassword=warm-kettle-19
 
@@ -135,11 +136,12 @@ rules:
     Text assigns a literal value to a secret-like name, or states a secret in a sentence.
 
 
-    In a comment such as `the password is ...`, the next word counts if it has a digit, a symbol or unusual
-    capitalization, or is quoted after `:`, `=` or `->`. A plain word counts only if the whole line is `name: word`.
+    In a comment such as `the password is ...`, the next word is treated as a secret if it has a digit, a symbol or
+    unusual capitalization. A quoted word after `:`, `=` or `->` is also treated as a secret. A plain word is reported
+    only if the whole line is `name: word`.
   fix: >-
-    Mount the text from a Secret, use a variable, or remove the comment. If the value may be in git, accept it under
-    `secrets:` in `.apl.yaml`.
+    Mount the text from a Secret, use an environment variable, or remove the comment. If the value is safe to store in
+    git, accept it under `secrets:` in `.apl.yaml`.
   example: |-
     initScript: |
       export DB_PASSWORD=warm-kettle-19
@@ -149,10 +151,11 @@ rules:
   class: leak
   meaning: the chart puts a generated value into a Secret
   cause: >-
-    A value looks generated, and a render shows that it reaches a Secret. The name of its key does not matter. Each command that
-    writes values looks for such a value, unless git has it already.
+    A value looks randomly generated, and the chart renders it into a Secret. The name of the key does not matter. Every
+    command that writes values runs this check on values that are not in git yet.
   fix: >-
-    Use a reference to an existing Secret. If the value is no secret, such as a client ID, accept it under `secrets:` in `.apl.yaml`.
+    Use a reference to an existing Secret. If the value is not a secret, such as a client ID, accept it under `secrets:`
+    in `.apl.yaml`.
   example: |-
     secrets:
     - {app: shop/web, path: oidc.clientId, rule: secret-rendered, reason: a public ID}
@@ -165,8 +168,8 @@ rules:
     The content is nested too deeply or repeated too often through aliases. In submitted values, the scan also stops
     when there are too many possible secrets.
   fix: >-
-    Flatten or shorten the content. You can accept a deeply nested path in `.apl.yaml`, but not a scan that stopped
-    early.
+    Flatten or shorten the content. You can accept a deeply nested path in `.apl.yaml`. You cannot add an exception for
+    a scan that stopped early.
   example: |-
     secrets:
     - app: shop/web
@@ -180,11 +183,13 @@ rules:
   meaning: token or key in a known format
   cause: >-
     A default rule of gitleaks v8.30.1 matched a value, a key, a comment or base64 content (one level deep). The id ends
-    with the gitleaks rule, such as `github-pat`. Places that another secret rule reports are not repeated.
+    with the gitleaks rule, such as `github-pat`. A match that another secret rule already reports is not reported
+    again.
 
 
     References, placeholders, paths, digests, plain names under `generic-api-key`, and commit ids in a file that
-    mentions sourcegraph are ignored. So are an image and its tag, unless they hold a token of a known form. Rules for `.tf`, `.php`, `nuget.config` and `.p12` files do not apply.
+    mentions sourcegraph are ignored. Image names and tags are ignored unless they contain a token in a known format.
+    Rules for `.tf`, `.php`, `nuget.config` and `.p12` files do not apply.
   fix: >-
     Use a reference, and revoke the secret if it was ever pushed. Accept a false positive by its full rule id in
     `.apl.yaml`. A `gitleaks:allow` comment has no effect.

@@ -9,7 +9,7 @@ rules:
     what runs.
   fix: >-
     Review the keys. Accept them with `--accept-introduced=APP,...`, or use `--exact` to pin today's values in the
-    custom file.
+    custom values file.
   example: |-
     kubectl apl migrate --helmfile ../apl-core --accept-introduced=shop/web
 
@@ -18,8 +18,8 @@ rules:
   class: harm
   meaning: no override can undo an introduced key
   cause: >-
-    `--exact` undoes each key that the managed values add by pinning the live value in the custom file. That is not
-    possible here, usually because the chart has no default to pin.
+    `--exact` undoes each key that the managed values add by pinning the live value in the custom values file. Pinning
+    is not possible for this key, usually because the chart has no default to pin.
   fix: Review the keys, and accept them for this app with `--accept-introduced=APP`.
   example: |-
     kubectl apl migrate --helmfile ../apl-core --accept-introduced=shop/web
@@ -30,7 +30,7 @@ rules:
   meaning: introduced keys can change other values
   cause: >-
     An accepted key is a subchart condition or tag, a global, or an imported value, so it changes more than its own
-    path. The rule also applies when this could not be checked because the chart is unavailable under `--offline`.
+    path. The rule also applies if the chart is not available with `--offline`, so that the effect could not be checked.
   fix: Review the listed paths. If the chart was unavailable, pass `--charts DIR`.
   example: |-
     # values.managed.yaml: this key enables a whole subchart
@@ -54,11 +54,11 @@ rules:
   meaning: cannot read the managed values
   cause: >-
     The file exists, but is empty, too large, not a regular file or cannot be opened. helmfile writes `{}` for a release
-    without values, so an empty file suggests a failed run. `schema publish` also reports a managed file in the repo
-    that does not parse.
+    without values, so an empty file suggests a failed run. `schema publish` also reports a managed values file in the
+    repository that does not parse.
   fix: >-
     Check the file's permissions, or regenerate it: with `helmfile write-values` for `--managed`, with `reconcile` for a
-    file in the repo.
+    file in the repository.
   example: |-
     kubectl apl reconcile --helmfile ../apl-core
 
@@ -67,8 +67,9 @@ rules:
   class: unchecked
   meaning: cannot determine the live values
   cause: >-
-    The Application has no inline values and is not Synced, and no deployed Helm release in its cluster can supply them.
-  fix: Set the values on the Application. If it has none, say so with an empty map.
+    The Application has no inline values and is not Synced. Its cluster also has no deployed Helm release to read the
+    values from.
+  fix: Set the values on the Application. If the app has no values, set an empty map.
   example: |-
     helm:
       values: "{}"
@@ -90,8 +91,8 @@ rules:
   class: notice
   meaning: live values were taken from a Helm release
   cause: >-
-    The Application has no inline values, so those of its Helm release are used. They can be stale if the release has a
-    different chart or version than Argo CD renders, or if a newer revision failed.
+    The Application has no inline values, so the values of its Helm release are used. These values can be stale if the
+    release uses a different chart or version than Argo CD, or if a newer revision failed.
   fix: Check that the release's values match what runs.
   example: |-
     helm history web -n shop
@@ -104,7 +105,7 @@ rules:
   cause: >-
     Helm failed to coalesce the values with the chart's defaults, or a subchart could not be fetched, so the effect of
     the introduced keys cannot be verified.
-  fix: Fix what Helm's error names, in the chart or in the values.
+  fix: Fix the problem that Helm reports, in the chart or in the values.
   example: |-
     # redis is a subchart, so its values must be a map
     redis: false
@@ -114,9 +115,9 @@ rules:
   class: harm, notice
   meaning: rendered manifests would change
   cause: >-
-    With `--verify=manifests`, the chart renders different resources from the new value files than from the live values.
-    This is a warning if you accepted introduced keys for the app.
-  fix: Review the differences, then fix the custom file in the repo or the chart.
+    With `--verify=manifests`, the chart renders different resources from the new values files than from the live
+    values. The finding is a warning if you accepted introduced keys for the app.
+  fix: Review the differences, then fix the custom values file in the repository or the chart.
   example: |-
     kubectl apl migrate shop/web --helmfile ../apl-core \
       --verify=manifests --dry-run -o wide
@@ -126,9 +127,11 @@ rules:
   class: unchecked
   meaning: cannot verify that manifests stay the same
   cause: >-
-    With `--verify=manifests`, the chart failed to render, or rendered nothing on one side of the comparison. An app with
-    an integer in `helm.parameters` is also rendered with `--verify=values`.
-  fix: Fix the render error. Otherwise compare only the values with `--verify=values`, or nothing with `--verify=none`.
+    With `--verify=manifests`, the chart failed to render, or rendered nothing on one side of the comparison. An app
+    with an integer in `helm.parameters` is always rendered, even with `--verify=values`.
+  fix: >-
+    Fix the render error. Alternatively, use `--verify=values` to compare only the values, or `--verify=none` to skip
+    the comparison.
   example: |-
     kubectl apl migrate shop/web --helmfile ../apl-core --verify=values
 
@@ -137,9 +140,9 @@ rules:
   class: harm, notice
   meaning: breaking change to a CustomResourceDefinition
   cause: >-
-    A CustomResourceDefinition would lose a served version, change its storage version or be removed. This is an error
-    in `schema diff` and in `migrate --verify=manifests`, even if you accepted the keys that cause it. It is a warning
-    in `diff --manifests`, and in `schema diff` for a disabled subchart.
+    A CustomResourceDefinition would lose a served version, change its storage version or be removed. The finding is an
+    error in `schema diff` and in `migrate --verify=manifests`, even if you accepted the keys that cause it. The finding
+    is a warning in `diff --manifests`, and in `schema diff` for a disabled subchart.
   fix: Migrate the stored resources to a version that remains, or do not make the change.
   example: |-
     kubectl get crd widgets.example.com -o jsonpath='{.status.storedVersions}'
@@ -147,11 +150,15 @@ rules:
 - id: helm-setting
   severity: warning, info
   class: notice
-  meaning: the repo does not name the Helm that Argo CD runs
+  meaning: the Helm version of Argo CD is not set in .apl.yaml
   cause: >-
-    A command that reads no cluster takes the Helm version from `.apl.yaml`, or from the Argo CD that comes with the platform's
-    charts, or else uses Helm 4. If that gives Helm 3 and the cluster has Helm 4, `migrate` adds `helm: 4` to its commit (note).
-    It only warns if the file has another value or uncommitted changes, if nothing moves, or if only the cluster has Helm 3.
+    Commands that run without a cluster read the Helm version from `.apl.yaml`. If the file does not set a version, they
+    use the Helm version of the Argo CD in the platform's charts. If that version is unknown too, they use Helm 4.
+
+
+    If these commands would use Helm 3 but the cluster uses Helm 4, `migrate` adds `helm: 4` to `.apl.yaml` in its
+    commit and reports a note. `migrate` warns instead if `.apl.yaml` has another value or uncommitted changes, or if no
+    app is migrated. `migrate` also warns if the commands would use Helm 4 but the cluster uses Helm 3.
   fix: Write the version of Helm or of Argo CD in `.apl.yaml`, and commit it.
   example: |-
     helm: 4
@@ -161,9 +168,9 @@ rules:
   class: notice
   meaning: the cluster's Helm version treats nulls differently
   cause: >-
-    Argo CD and this tool use different Helm versions, which treat some nulls differently. An app can be affected if its
-    values have a null, and it has introduced keys or was verified by rendering. If `--helm` names another major version than
-    Argo CD's, nulls in chart defaults matter too.
+    Argo CD and this plugin use different Helm versions, which treat some nulls differently. Only apps with a null in
+    their values are affected, and only if they have introduced keys or were verified by rendering. If `--helm` differs
+    from the major version that Argo CD uses, nulls in the chart's defaults also matter.
 
 
     Without introduced keys, the migrated values equal the live ones, including nulls.
@@ -175,7 +182,8 @@ rules:
   severity: error
   class: harm
   meaning: values would change when written to a file
-  cause: Each generated value file is parsed again and compared with its input. This one did not match.
+  cause: >-
+    Each generated values file is parsed again and compared with its input. The reported file did not match its input.
   fix: Simplify the YAML of the live values. For managed values, run `helmfile write-values` again.
   example: |-
     kubectl edit applications.argoproj.io shop-web -n argocd
@@ -184,7 +192,8 @@ rules:
   severity: warning
   class: notice
   meaning: comments and formatting of live values are lost
-  cause: The custom file could not keep the original text of the live values. The values themselves are unchanged.
+  cause: >-
+    The custom values file could not keep the original text of the live values. The values themselves are unchanged.
   fix: Copy any comments that you need into `values.custom.yaml`.
   example: |-
     kubectl get applications.argoproj.io shop-web -n argocd \
@@ -193,9 +202,11 @@ rules:
 - id: override-dotted-key
   severity: error
   class: futile
-  meaning: a path spells a key with dots as several keys
-  cause: A dot in a path begins a new map. The app has a key with those dots in its name, which would keep its value.
-  fix: Write each dot of the key as `\.`, in single quotes, or put the key in brackets.
+  meaning: the dots in a key name are not escaped
+  cause: >-
+    In a path, a dot separates nested keys. The app has a key with dots in its name, and the path as written would not
+    change that key.
+  fix: Escape each dot in the key as `\.` and put the argument in single quotes, or put the key in brackets.
   example: |-
     kubectl apl values argocd --set 'configs.cm.timeout\.reconciliation=60s'
 
@@ -203,15 +214,15 @@ rules:
   severity: warning
   class: futile
   meaning: a template prints a new map as text
-  cause: The template expects a plain value, so the object gets Go's form of the map, such as `map[level:debug]`.
-  fix: Set a plain value. If the key has dots, quote it in a value file, or write each dot as `\.` in `--set`.
+  cause: The template expects a plain value, so the object gets the map in Go's text format, such as `map[level:debug]`.
+  fix: Set a plain value. If the key has dots, quote it in a values file, or write each dot as `\.` in `--set`.
   example: |-
     kubectl apl values shop/web --set 'config.log\.format=json'
 
 - id: value-emptied
   severity: warning
   class: futile
-  meaning: a template writes an empty value for a key that is gone
+  meaning: a template writes an empty value for a removed key
   cause: >-
     The change deletes a key or sets it to null, and the template still prints it. A field of an object becomes empty, or an argument
     or a line of a configuration file loses its value, as in `--workers=`.
@@ -224,20 +235,24 @@ rules:
   class: futile, notice
   meaning: an edit puts a null into an object
   cause: >-
-    Helm's null removes only a default of the chart. Over any other key, the templates see it, and the API server stores an
-    empty label, or 0 as a limit. That is a warning. It is an error if a template writes an empty value for a key that `--remove` takes away.
-  fix: Use `--remove` in place of the null. If the chart needs the key, give it another value.
+    In Helm, a null removes a key only if the key is one of the chart's defaults. For any other key, the templates
+    receive the null. The API server then stores, for example, an empty label or a limit of 0, and the finding is a
+    warning. The finding is an error if a template writes an empty value for a key that you removed with `--remove`.
+  fix: Use `--remove` instead of a null. If the chart needs the key, give it another value.
   example: |-
     kubectl apl values shop/web --remove resources.limits.cpu --write
 
 - id: override-copies
   severity: warning, info
   class: notice
-  meaning: an edit copies a value that will not follow
+  meaning: an edit copies a value, which gets no more updates
   cause: >-
-    A list or a text that you set as a whole replaces the platform's, so the platform's later changes of it do not arrive.
-    A default of the chart is always copied. After `--rename`, it is a warning if the key followed.
-  fix: Add `--follow`, or change a list with `--append`, `--remove` or a path by identity.
+    If you set a whole list or multi-line string, your value replaces the platform's value. Later changes by the
+    platform then have no effect. An edit of one of the chart's defaults always copies the whole value. After
+    `--rename`, the finding is a warning if the old key followed the platform.
+  fix: >-
+    Add `--follow`. To change a list, you can also use `--append`, `--remove`, or a path that selects an item, such as
+    `env[name=LEVEL]`.
   example: |-
     kubectl apl values shop/web --set 'env[name=LEVEL].value=debug'
 
@@ -245,16 +260,25 @@ rules:
   severity: warning
   class: harm
   meaning: a file is not from the app's current render
-  cause: An object of `apply -f` has another digest than the app's object, has none, or comes from the render of another app. Applying it can revert a later change.
-  fix: Render the app again, and make your change in that output. Keep its comments. If you mean to overwrite the object, confirm.
+  cause: >-
+    The file passed to `apply -f` does not match what the app currently renders. The digest of an object is different or
+    missing, or the object was rendered from another app. Applying the file can revert a later change.
+  fix: >-
+    Render the app again, and make your change in the new output without removing its comments. To overwrite the object
+    anyway, confirm the prompt.
   example: |-
     kubectl apl render wiki > objects.yaml
 
 - id: undo-overwrites
   severity: warning
   class: harm
-  meaning: an undo would also take back a later change
-  cause: A later commit has changed a value or a line that the undo takes back, so that change would be lost too. If a person has made that commit, `undo` writes nothing, also with `--yes`. It only asks if the commit is an update of App Platform.
-  fix: Take the later commit back first. Or set the value that you mean, with `kubectl apl values APP --set` or `kubectl apl set`.
+  meaning: an undo would also revert a later change
+  cause: >-
+    A later commit changed a value or a line that `undo` would revert, so the later change would be lost too. If a
+    person made the later commit, `undo` writes nothing, even with `--yes`. If the later commit is an App Platform
+    update, `undo` prompts for confirmation.
+  fix: >-
+    Revert the later commit first. Alternatively, set the value that you want with `kubectl apl values APP --set` or
+    `kubectl apl set`.
   example: |-
     kubectl apl history wiki

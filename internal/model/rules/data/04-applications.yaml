@@ -6,8 +6,8 @@ rules:
   meaning: this app is not eligible for migration
   cause: You named a team app, a gitops app, an `-artifacts` release or an app that `.apl.yaml` excludes.
   fix: >-
-    Remove it from the command line, or remove its exclusion. An `-artifacts` release needs `--with-artifacts`, and
-    stays inline if it holds a Secret with data.
+    Remove the app from the command line, or remove its exclusion. An `-artifacts` release needs `--with-artifacts`, and
+    stays inline if it contains a Secret with data.
   example: |-
     kubectl apl migrate harbor/harbor-artifacts --with-artifacts --dry-run
 
@@ -39,10 +39,10 @@ rules:
   severity: error
   class: harm
   meaning: several Applications deploy the same release
-  cause: They have the same destination namespace and release name, so they would share value files.
+  cause: The Applications have the same destination namespace and release name, so they would share values files.
   fix: >-
-    Keep one, and check that `-f` does not include it twice. If they target different clusters, remove the
-    `otomi.io/app` label from those for other clusters.
+    Keep one Application, and check that the input of `-f` does not include it twice. If the Applications target
+    different clusters, remove the `otomi.io/app` label from the ones that target other clusters.
   example: |-
     kubectl label applications.argoproj.io web-staging -n argocd otomi.io/app-
 
@@ -70,7 +70,7 @@ rules:
   severity: error
   class: futile
   meaning: the Application is being deleted
-  cause: It has a `metadata.deletionTimestamp`, so it cannot be migrated.
+  cause: The Application has a `metadata.deletionTimestamp`, so it cannot be migrated.
   fix: Wait for the deletion to finish. Restore the Application if you still need it.
   example: |-
     kubectl wait --for=delete applications.argoproj.io/shop-web -n argocd
@@ -80,7 +80,7 @@ rules:
   class: futile
   meaning: release not found in the registry
   cause: The Application's release is not in `--releases`. apl-operator removes such Applications.
-  fix: Check that the registry is current and from this platform.
+  fix: Check that the release list is current and from this platform.
   example: |-
     helmfile list --output json > releases.json
 
@@ -88,7 +88,7 @@ rules:
   severity: error
   class: futile
   meaning: the platform does not install this release
-  cause: The registry lists the release as not installed, so apl-operator removes its Application.
+  cause: The release list (`--releases`) shows the release as not installed, so apl-operator removes its Application.
   fix: Check that `--releases` was generated from this platform's current settings.
   example: |-
     helmfile list --output json > releases.json
@@ -97,7 +97,7 @@ rules:
   severity: warning
   class: notice
   meaning: installed release has no Application
-  cause: The registry lists the release as installed, but no Application in the input deploys it.
+  cause: The release list (`--releases`) shows the release as installed, but no Application in the input deploys it.
   fix: Check that the input includes all Applications.
   example: |-
     kubectl get applications.argoproj.io -A -o yaml > live.yaml
@@ -107,12 +107,12 @@ rules:
   class: futile
   meaning: unsupported Application source
   cause: >-
-    Migration needs exactly one Helm source. It does not support a source hydrator, a kustomization or plugin that takes
-    over the chart's directory, a Helm version that Argo CD has dropped, or an `.argocd-source*.yaml` file next to the
-    chart.
+    Migration needs exactly one Helm source. Migration does not support a source hydrator, a Helm version that Argo CD
+    has dropped, or an `.argocd-source*.yaml` file next to the chart. A kustomization or plugin that renders the chart's
+    directory instead of Helm is not supported either.
   fix: >-
-    Remove the setting that the finding names, and move the content of `.argocd-source*.yaml` into the Application. If
-    the app is not a Helm chart, exclude it in `.apl.yaml`.
+    Remove the setting shown in the finding, and move the content of `.argocd-source*.yaml` into the Application. If the
+    app is not a Helm chart, exclude it in `.apl.yaml`.
   example: |-
     helm:
       version: v2   # remove this line
@@ -148,7 +148,7 @@ rules:
   class: notice
   meaning: helm.values is ignored because valuesObject is set
   cause: Argo CD does not merge the two fields, so only `helm.valuesObject` is live and gets migrated.
-  fix: After the migration, copy what you need from `helm.values` to the custom file.
+  fix: After the migration, copy what you need from `helm.values` to the custom values file.
   example: |-
     helm:
       values: "replicas: 3"   # ignored
@@ -157,18 +157,20 @@ rules:
 - id: application-value-files
   severity: error, warning, info
   class: futile, notice
-  meaning: the Application has its own value file settings
+  meaning: the Application has its own values file settings
   cause: >-
-    Errors: a value file is missing, remote, outside its repo, a glob, listed twice or behind an unknown ref; the source
-    has `fileParameters`; or the managed and custom files are out of order or combined with other values.
+    The finding is an error if a values file is missing, remote, outside its repository, a glob, listed twice or uses an
+    unknown ref. It is also an error if the source has `fileParameters`, or if the managed and custom values files are
+    out of order or combined with other values.
 
 
-    Warnings: a file's content is merged in, so later edits to it have no effect; a missing file is tolerated; or
-    `ignoreMissingValueFiles` is dropped, because a missing file would deploy chart defaults. Listing the chart's own
-    `values.yaml` is an info, as it always applies.
+    You get a warning if the migration merges a file's content into the app's values, because later edits to that file
+    have no effect. You also get a warning if a missing file is skipped, or if `ignoreMissingValueFiles` is dropped. The
+    migration drops that setting because a missing file would then deploy the chart's defaults. Listing the chart's own
+    `values.yaml` is a note, because that file always applies.
   fix: >-
     For an error, correct the entry or move the file's content to `helm.values`. If the app is already migrated, move it
-    to the custom file. Warnings need no action.
+    to the custom values file. Warnings need no action.
   example: |-
     helm:
       valueFiles:
@@ -179,13 +181,13 @@ rules:
   class: harm, notice
   meaning: a Helm parameter may behave differently in a file
   cause: >-
-    Errors: the parameter is not a single assignment, its result depends on the random order in which Argo CD applies
-    parameters, or it is an integer that renders differently from a file. Templates get an int64 from a parameter, but a
-    float64 from a file. A float64 of a million or more prints with an exponent. `printf "%d"` prints no float64, and
-    `gt` cannot compare a float64 with an integer.
+    The finding is an error if the parameter is not a single assignment, or if its result depends on the random order in
+    which Argo CD applies parameters. It is also an error if an integer renders differently when it comes from a file.
+    Templates get an int64 from a parameter, but a float64 from a file. A float64 of a million or more prints with an
+    exponent. `printf "%d"` cannot print a float64, and `gt` cannot compare a float64 with an integer.
 
 
-    Warning: the app has an integer parameter, and the chart that is needed to verify it is missing.
+    The finding is a warning if the app has an integer parameter, and the chart is not available to verify it.
   fix: >-
     Move the parameter to `helm.values`, and check the app. For an integer, first have the chart's templates convert it
     with `int`. For the warning, pass `--charts DIR`.
@@ -198,10 +200,10 @@ rules:
   class: harm, notice
   meaning: a parameter or file name uses $ substitution
   cause: >-
-    Argo CD expands `$` variables in parameters and value file names, but not inside value files. The synced revision
-    cannot be stored in a file, so it is an error. Other variables are a warning: their current value is used, which is
-    empty for unknown ones.
-  fix: Remove revision variables from the values. If you meant a literal `$`, correct the custom file.
+    Argo CD expands `$` variables in parameters and values file names, but not inside values files. A variable for the
+    synced revision is an error, because the revision cannot be stored in a file. Other variables cause a warning, and
+    are replaced with their current value. Unknown variables are replaced with an empty string.
+  fix: Remove revision variables from the values. If you meant a literal `$`, correct the custom values file.
   example: |-
     parameters:
     - {name: image.tag, value: $ARGOCD_APP_REVISION}
@@ -210,7 +212,9 @@ rules:
   severity: warning
   class: notice
   meaning: an unsafe sync option is dropped
-  cause: The option would let Argo CD delete the Application with its file, wipe its status or recreate its workloads.
+  cause: >-
+    The option would let Argo CD delete the Application when its file is removed, wipe its status or recreate its
+    workloads.
   fix: No action is needed.
   example: |-
     annotations:
@@ -221,7 +225,7 @@ rules:
   class: leak
   meaning: credentials in a repository URL
   cause: A URL in the Application has a user name or password, which would be written to git.
-  fix: Store them in an Argo CD repository Secret, and remove them from the URL.
+  fix: Store the credentials in an Argo CD repository Secret, and remove them from the URL.
   example: |-
     repoURL: https://deploy:warm-kettle-19@git.example.com/charts.git
 

@@ -5,11 +5,11 @@ rules:
   class: harm
   meaning: existing custom file differs from the live values
   cause: >-
-    The repo already has a `values.custom.yaml` with other values than the live app needs. `migrate` does not overwrite
-    it.
+    The repository already has a `values.custom.yaml` whose values differ from the live app's overrides. `migrate` does
+    not overwrite it.
   fix: >-
-    Add the live overrides that the finding names to the file, or remove the file and commit, so that `migrate` writes
-    it from the live values.
+    Add the live overrides shown in the finding to the file, or remove the file and commit, so that `migrate` writes it
+    from the live values.
   example: |-
     git rm env/values/shop/web/values.custom.yaml
     git commit -m "Remove outdated overrides of shop/web"
@@ -19,9 +19,11 @@ rules:
   class: notice
   meaning: overrides that stayed in git apply again
   cause: >-
-    The app was disabled and is enabled again. Its value files stayed in git, and it has run without them since. With
-    its Application file back, the custom file changes the keys that the finding names.
-  fix: Nothing, if you want them back. Otherwise remove the custom file and commit before you run `migrate`.
+    The app was disabled and is enabled again. Its values files stayed in git, but the app has been running without
+    them. Once its Application file is restored, the custom values file changes the keys listed in the finding.
+  fix: >-
+    If you want the overrides to apply again, no action is needed. Otherwise remove the custom values file and commit
+    before you run `migrate`.
   example: |-
     git show HEAD:env/values/shop/web/values.custom.yaml
 
@@ -50,12 +52,12 @@ rules:
   class: notice
   meaning: conflicting settings for the values repo
   cause: >-
-    The gitops Applications, `env/settings/otomi.yaml` and the flags do not all name the same repo and revision. The
-    finding says which one is used. `reconcile` changes no Application file while the git Secret or the flags disagree
-    with the root app, and names a file that cannot follow the root app.
+    The gitops Applications, `env/settings/otomi.yaml` and the flags do not all specify the same repository and
+    revision. The finding says which one is used. `reconcile` changes no Application file while the git Secret or the
+    flags disagree with the root app. `reconcile` also reports any file that cannot be updated to match the root app.
   fix: >-
-    If that is the wrong one, pass `--values-repo-url` and `--values-revision`. After a move of the repo, wait until
-    apl-operator has updated the root app, and correct `inputs:` in `.apl.yaml`.
+    If the wrong repository or revision is used, pass `--values-repo-url` and `--values-revision`. After a move of the
+    repository, wait until apl-operator has updated the root app, and correct `inputs:` in `.apl.yaml`.
   example: |-
     kubectl apl migrate --helmfile ../apl-core --values-revision main \
       --values-repo-url https://git.example.com/values.git
@@ -65,11 +67,12 @@ rules:
   class: harm, notice
   meaning: the app reads another values repo or revision
   cause: >-
-    The Application is already migrated, but to a different repo or revision than this run uses. It is a warning if the
-    values repo has moved: the root app reads the repo of this run, and the app's file is there.
+    The Application is already migrated, but it reads a different repository or revision than this command uses. The
+    finding is only a warning if the values repo has moved, the root app already reads the new repository, and the app's
+    file is there.
   fix: >-
-    After a move of the values repo, run `kubectl apl reconcile --push`. Otherwise pass the Application's own repo with
-    `--values-repo-url` and `--values-revision`.
+    After a move of the values repo, run `kubectl apl reconcile --push`. Otherwise pass the Application's own repository
+    with `--values-repo-url` and `--values-revision`.
   example: |-
     kubectl apl migrate shop/web --helmfile ../apl-core \
       --values-revision production
@@ -79,10 +82,10 @@ rules:
   class: futile, notice
   meaning: chart and values are in the same repo
   cause: >-
-    Argo CD rejects two revisions of one repo in an Application, so different revisions are an error. The same revision
-    is a warning: Argo CD resolves it once per source, and a commit in between fails the comparison. Some versions then
-    sync an old commit.
-  fix: Keep charts in their own repo, or align the revisions in the Application or with `--values-revision`.
+    Argo CD rejects two revisions of one repository in an Application, so different revisions are an error. Using the
+    same revision causes a warning. Argo CD resolves the revision separately for each source, so the comparison fails if
+    a commit is pushed in between. Some versions of Argo CD then sync an old commit.
+  fix: Keep charts in their own repository, or align the revisions in the Application or with `--values-revision`.
   example: |-
     sources:
     - {repoURL: https://example.com/v.git, targetRevision: v1, path: web}
@@ -120,7 +123,7 @@ rules:
   severity: warning
   class: notice
   meaning: exclusion in .apl.yaml matches no app
-  cause: An entry under `exclude:` names none of the platform apps in the input.
+  cause: An entry under `exclude:` does not match any of the platform apps in the input.
   fix: Correct or remove the entry. Apps are named `namespace/releaseName`.
   example: |-
     exclude:

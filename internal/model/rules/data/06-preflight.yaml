@@ -5,8 +5,9 @@ rules:
   class: harm, notice
   meaning: apl-operator is running
   cause: >-
-    The commit moves artifacts, and the operator reapplies their old Applications about every five minutes. With
-    `--push` this is an error, or a warning if you add `--accept-operator`. Apps alone move while the operator runs.
+    The commit moves artifacts (the objects of `-artifacts` releases) to git, and the operator reapplies their old
+    Applications about every five minutes. With `--push` this is an error, or a warning if you add `--accept-operator`.
+    If you migrate only apps, the operator can keep running.
   fix: Pause the operator before you push artifacts, or pass `--accept-operator`.
   example: |-
     kubectl patch applications.argoproj.io apl-operator-apl-operator \
@@ -18,12 +19,13 @@ rules:
   class: notice
   meaning: apl-operator is paused
   cause: >-
-    The operator is scaled to zero. This is a warning if the root app does not exist yet, because nothing will create it
-    or sync what you push. `reconcile` updates no values or charts, because `spec.source` may be older than git.
-    So settings that are pushed meanwhile have no effect, and `status` exits 1 if an app is moved, except after a handover.
+    The operator is scaled to zero. The finding is a warning if the root app does not exist yet, because nothing will
+    create it or sync what you push. `reconcile` updates no values or charts, because `spec.source` may be older than
+    git. Settings that you push while the operator is paused have no effect. `status` exits with code 1 if any app is
+    migrated, except after a handover of artifacts.
   fix: >-
-    Resume the operator, unless you are moving artifacts. Without it, create a missing root app with `kubectl apl
-    bootstrap` after the push, and give `reconcile` the flag `--helmfile`.
+    Resume the operator, unless you are moving artifacts. To work without the operator, run `kubectl apl bootstrap`
+    after the push to create a missing root app, and run `reconcile` with `--helmfile`.
   example: |-
     kubectl scale deployment apl-operator -n apl-operator --replicas=1
 
@@ -35,8 +37,8 @@ rules:
     The cluster has no Deployment `apl-operator` in namespace `apl-operator`, so nothing creates the root app or keeps
     `spec.source` up to date.
   fix: >-
-    Check that `--context` is the platform's cluster. Otherwise create the root app yourself, and give `reconcile` the
-    flag `--helmfile`.
+    Check that `--context` is the platform's cluster. Otherwise create the root app yourself, and run `reconcile` with
+    `--helmfile`.
   example: |-
     kubectl apl bootstrap
 
@@ -45,10 +47,10 @@ rules:
   class: unchecked, notice
   meaning: cannot tell whether apl-operator is running
   cause: >-
-    The operator's state could not be read, or the input came from `-f`. Artifacts move only while it is
-    paused, so this is an error if `--push` would publish any.
+    The operator's state could not be read, or the input came from `-f`. Artifacts can be moved only while the operator
+    is paused, so the finding is an error if `--push` would push any artifacts.
   fix: >-
-    Run against the cluster with permission to read the operator. Or have someone pause it, and pass
+    Run against the cluster with permission to read the operator. Alternatively, have someone pause it, and pass
     `--accept-operator`.
   example: |-
     kubectl get deployment apl-operator -n apl-operator
@@ -69,8 +71,8 @@ rules:
   class: harm
   meaning: another Application syncs the same files or resources
   cause: >-
-    An existing Application already covers what the root app or a gitops app is to sync. Two owners take resources from
-    each other, and can delete them.
+    An existing Application already syncs files that the root app or a gitops app would sync. Two Applications that own
+    the same resources compete for them, and can delete them.
   fix: >-
     Narrow the other Application's `path`, `directory.recurse` or `directory.exclude`, or make it the root app with
     `--root-app`. For an `-artifacts` Application, run `kubectl apl migrate --artifacts` first.
@@ -80,11 +82,11 @@ rules:
 - id: values-overlap
   severity: warning
   class: notice
-  meaning: an Application reads value files as manifests
+  meaning: an Application reads values files as manifests
   cause: >-
-    Its path includes `env/values`. A value file that contains `apiVersion`, `kind` and `metadata` would be applied, or
-    would stop the sync.
-  fix: Exclude the value files in that Application, or narrow its path.
+    The Application's path includes `env/values`. A values file that contains `apiVersion`, `kind` and `metadata` would
+    be applied, or would stop the sync.
+  fix: Exclude the values files in that Application, or narrow its path.
   example: |-
     source:
       path: env
@@ -95,8 +97,8 @@ rules:
   class: futile, notice
   meaning: the AppProject does not allow the values repo
   cause: >-
-    The project's `sourceRepos` does not permit the values repo, so its apps could not sync. This is a warning if the
-    project may inherit the permission from another.
+    The project's `sourceRepos` does not permit the values repo, so its apps could not sync. The finding is a warning if
+    the project may inherit the permission from another project.
   fix: Add the URL to the AppProject, or leave its apps out.
   example: |-
     spec:
@@ -108,8 +110,8 @@ rules:
   class: notice
   meaning: the AppProject has sync windows
   cause: >-
-    A push is not synced while a window blocks syncs, and some Argo CD versions do not retry afterwards. This is a
-    warning with `--push`.
+    A push is not synced while a window blocks syncs, and some Argo CD versions do not retry afterwards. The finding is
+    a warning with `--push`.
   fix: Push while syncs are allowed, then check `kubectl apl status`.
   example: |-
     argocd proj windows list default
@@ -119,8 +121,8 @@ rules:
   class: notice
   meaning: the app is in the middle of a sync
   cause: >-
-    Argo CD is running a sync of the app, or keeps retrying one. `--wait` does not end before that sync does, and a root
-    app with the warning `root-app-stalls` stops on such an app.
+    Argo CD is running a sync of the app, or keeps retrying one. `--wait` does not return until that sync ends. If the
+    root app has the warning `root-app-stalls`, an app that is syncing can make the root app stall.
   fix: Let the sync end before you push. If it is stuck, fix its cause or terminate it.
   example: |-
     argocd app terminate-op shop-web
@@ -130,14 +132,16 @@ rules:
   class: harm
   meaning: the root app can stop syncing, or has stopped
   cause: >-
-    The root app combines `RespectIgnoreDifferences` with `ServerSideDiff`. Before Argo CD 3.3.12 and 3.4.4, its sync
-    writes the old status of an Application back. Its comparison and its syncs then fail on that status, although
-    Argo CD shows the root app as Synced between two attempts. An unknown version counts as old.
+    The root app combines `RespectIgnoreDifferences` with `ServerSideDiff`. Before Argo CD 3.3.12 and 3.4.4, a sync of
+    the root app writes back the old status of an Application. Later comparisons and syncs of the root app then fail
+    because of that status. Argo CD still shows the root app as Synced between attempts. An unknown Argo CD version is
+    treated as affected.
   fix: >-
-    End a stall with the patch that `status` gives. To prevent one, upgrade Argo CD, or add
+    To end a stall, run the patch that `status` prints. To prevent a stall, upgrade Argo CD, or add
     `ignoreResourceStatusField: none` to `resource.compareoptions` of ConfigMap `argocd-cm`. `migrate --push
-    --fix-root-app` does that before the root app exists. After the move, run the command that the finding gives: an
-    override of `argocd/argocd` where that app sets the key, and else a patch.
+    --fix-root-app` adds this setting before the root app is created. After the migration, run the command shown in the
+    finding. That command adds an override if the `argocd/argocd` app manages the key, and patches the ConfigMap
+    otherwise.
   example: |-
     configs:
       cm:
@@ -161,7 +165,7 @@ rules:
   meaning: another tool may update the Application
   cause: >-
     Argo CD Image Updater (through an annotation or an ImageUpdater resource) or Kargo updates the Application. After
-    migration, the root app reverts such changes. This is an info if ImageUpdaters could not be listed.
+    migration, the root app reverts such changes. The finding is a note if ImageUpdaters could not be listed.
   fix: Configure the tool to write to `values.custom.yaml` in git, or turn it off for this app.
   example: |-
     annotations:
@@ -172,7 +176,9 @@ rules:
   class: notice
   meaning: a migrated apl-operator cannot upgrade itself
   cause: The operator upgrades itself by patching `spec.source`, which Argo CD ignores after migration.
-  fix: Leave `apl-operator/apl-operator` off the command line, or upgrade it in git from now on.
+  fix: >-
+    Do not pass `apl-operator/apl-operator` to `migrate`. If you do migrate the operator, upgrade it in git from then
+    on.
   example: |-
     # only naming the operator migrates it
     kubectl apl migrate apl-operator/apl-operator
@@ -182,9 +188,10 @@ rules:
   class: notice
   meaning: the app that serves the values repo depends on it
   cause: >-
-    The values repo is on the platform's own git server, or on its Gitea, which needs its database and cache. If such an
-    app has moved and goes down, Argo CD cannot read its values, and so cannot restore it.
-  fix: Leave the app off the command line of `migrate`. If it has moved, take it back while git is up.
+    The values repo is hosted on the platform's own git server or on Gitea. Gitea also depends on its database and
+    cache. If one of these apps is migrated and goes down, Argo CD cannot read the app's values, and therefore cannot
+    restore the app.
+  fix: Do not pass the app to `migrate`. If the app is already migrated, roll it back while the git server is up.
   example: |-
     kubectl apl rollback git-server/git-server --push
 
@@ -205,8 +212,8 @@ rules:
   class: harm, notice
   meaning: resources would have two owners after the push
   cause: >-
-    `--all` writes resources to files while their `-artifacts` Applications still auto-sync. After the push, both owners
-    compete, and resources can be deleted and recreated. This is an error with `--push`.
+    `--all` writes resources to files while their `-artifacts` Applications still auto-sync. After the push, the old and
+    the new Applications compete, and resources can be deleted and recreated. The finding is an error with `--push`.
   fix: Before you push, pause apl-operator and turn off auto-sync on the old Applications.
   example: |-
     kubectl apl migrate --artifacts --hold
@@ -216,8 +223,8 @@ rules:
   class: notice
   meaning: the push will create a gitops Application
   cause: >-
-    apl-operator creates an Application for each new manifest directory. It syncs recursively, with pruning and
-    self-heal.
+    apl-operator creates an Application for each new manifest directory. That Application syncs recursively, with
+    pruning and self-heal.
   fix: Check what else is in the directory, because all of it will be applied.
   example: |-
     git ls-files env/manifests/namespaces/argocd
@@ -226,7 +233,7 @@ rules:
   severity: warning, info
   class: notice
   meaning: a preflight check was skipped
-  cause: The check needs data from the cluster. Either it could not be read, or the run had no cluster.
+  cause: The check needs data from the cluster. Either the data could not be read, or the command ran without a cluster.
   fix: Run against the cluster with the missing permission, or check the listed items yourself.
   example: |-
     kubectl auth can-i list appprojects.argoproj.io -n argocd

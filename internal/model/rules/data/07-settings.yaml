@@ -78,9 +78,9 @@ rules:
   class: harm, notice
   meaning: override from _rawValues is not in the custom file
   cause: >-
-    `apps.yaml` has no `_rawValues`; overrides belong in the custom file. It is an error if the override is only in the
-    managed file, where an update would drop it. It is a warning if the release is unknown or not migrated, and an info
-    if the value files set a different value.
+    `apps.yaml` has no `_rawValues`; overrides belong in the custom values file. The finding is an error if the override
+    is only in the managed values file, where an update would drop it. The finding is a warning if the release is
+    unknown or not migrated, and a note if the values files set a different value.
   fix: Migrate the release, or copy the override to its `values.custom.yaml`.
   example: |-
     # env/apps/harbor.yaml
@@ -104,8 +104,8 @@ rules:
   class: harm
   meaning: apps.yaml conflicts with env/apps
   cause: >-
-    They differ and both were edited, or it is unknown which is newer, or apps in `apps.yaml` no longer have a file in
-    `env/apps`.
+    `apps.yaml` and `env/apps` differ, and either both were edited or it is unknown which is newer. The rule also
+    applies if an app in `apps.yaml` no longer has a file in `env/apps`.
   fix: >-
     Make them agree, or choose one: `--prefer=apps-yaml` keeps `apps.yaml`, and `--prefer=env-apps` regenerates it.
   example: |-
@@ -116,8 +116,8 @@ rules:
   class: harm
   meaning: the platform may still need env/apps
   cause: >-
-    A platform version that reads only `env/apps` falls back to its defaults without it. That disables most apps, and
-    apl-operator deletes them.
+    A platform version that reads only `env/apps` falls back to its defaults if that directory is removed. The defaults
+    disable most apps, and apl-operator deletes them.
   fix: >-
     Drop `--remove-env-apps`. Add `--platform-reads-apps-yaml` only if the release notes confirm that your version reads
     `apps.yaml`.

@@ -80,8 +80,10 @@ rules:
   class: notice
   meaning: a skipped Secret still has a file in git
   cause: >-
-    `.apl.yaml` keeps this Secret out of git, but the repo already has a file for it. The file is left unchanged.
-  fix: Provide the Secret another way before you remove the file, because Argo CD deletes the Secret with it.
+    `.apl.yaml` keeps this Secret out of git, but the repository already has a file for it. The file is left unchanged.
+  fix: >-
+    Provide the Secret another way before you remove the file, because Argo CD deletes the Secret when the file is
+    removed.
   example: |-
     git rm env/manifests/namespaces/shop/secret/db.yaml
 
@@ -122,7 +124,7 @@ rules:
   severity: warning
   class: notice
   meaning: resource is larger than 1.5 MiB
-  cause: It exceeds etcd's default request limit, so the API server will reject it.
+  cause: The resource exceeds etcd's default request limit, so the API server will reject it.
   fix: Shrink the resource or split it.
   example: |-
     find env/manifests -size +1536k
@@ -163,8 +165,9 @@ rules:
   class: harm, notice
   meaning: rendered resources may not match the live ones
   cause: >-
-    It is an error if the files would change or create a resource, compared with what the release's live Application
-    deploys, or if the two cannot be compared. A live resource that gets no file is a warning.
+    The rendered files are compared with the resources that the release's live Application deploys. The finding is an
+    error if the files would change or create a resource, or if the comparison is not possible. A live resource that
+    gets no file is a warning.
   fix: >-
     Render from the settings that the cluster runs, including their `_rawValues`, or exclude the release in `.apl.yaml`.
   example: |-
@@ -177,9 +180,11 @@ rules:
   class: harm
   meaning: the release is already in git as an app
   cause: >-
-    `migrate --with-artifacts` has given the release an Application file. With a file for each resource too, two
+    `migrate --with-artifacts` has given the release an Application file. If each resource also had its own file, two
     Applications would sync the same resources, and could delete them.
-  fix: Keep it as an app. Or take it back while apl-operator runs, and then write its resources' files.
+  fix: >-
+    Keep the release as an app. Alternatively, roll it back while apl-operator is running, and then write the files for
+    its resources.
   example: |-
     kubectl apl rollback --artifacts --push
 
@@ -187,9 +192,9 @@ rules:
   severity: error
   class: futile
   meaning: cannot render the release
-  cause: Its chart is missing, fails to render, or gives a resource a different name on each render.
+  cause: The release's chart is missing, fails to render, or gives a resource a different name on each render.
   fix: >-
-    Check `--charts`, and fix the chart or values. Or run `helm template` yourself and pass the output with
+    Check `--charts`, and fix the chart or values. Alternatively, run `helm template` yourself and pass the output with
     `--rendered`.
   example: |-
     kubectl apl artifacts --releases releases.json --rendered ./rendered
@@ -209,7 +214,9 @@ rules:
   severity: error
   class: harm
   meaning: target file has other content
-  cause: The resource's file holds a different resource, or not exactly one. Overwriting it would lose that content.
+  cause: >-
+    The resource's file contains a different resource, or does not contain exactly one resource. Overwriting it would
+    lose that content.
   fix: Move or remove the file, and commit.
   example: |-
     git mv banner.yaml other-banner.yaml
@@ -219,7 +226,7 @@ rules:
   severity: error
   class: harm
   meaning: target file does not belong to this release
-  cause: The file holds the same resource, but its labels name another release or none.
+  cause: The file contains the same resource, but the resource is labelled with another release or has no release label.
   fix: Remove the file and commit, or remove the resource from the release.
   example: |-
     git rm env/manifests/namespaces/shop/configmap/banner.yaml
@@ -230,8 +237,8 @@ rules:
   class: harm, notice
   meaning: resource is also in another file
   cause: >-
-    Another file in the synced directory holds the same resource, and Argo CD uses only one. This is an error if that
-    file is in one of the platform's own directories.
+    Another file in the synced directory contains the same resource, and Argo CD uses only one. The finding is an error
+    if that file is in one of the platform's own directories.
   fix: Remove the resource from that file or from the release.
   example: |-
     git grep -l 'name: banner' env/manifests/namespaces/shop
@@ -241,7 +248,7 @@ rules:
   class: notice
   meaning: pruning skipped because releases share a name
   cause: Labels identify a release without its namespace, so the files of these releases cannot be told apart.
-  fix: Remove the files of resources that are no longer rendered by hand.
+  fix: If a resource is no longer rendered, remove its file by hand.
   example: |-
     shop/web-artifacts
     blog/web-artifacts
@@ -259,7 +266,7 @@ rules:
   severity: info
   class: notice
   meaning: resources lack their release's labels
-  cause: Later runs find a release's files by their labels, so they will never prune these.
+  cause: Later runs find a release's files by their labels, so they will never prune the files of these resources.
   fix: Remove the files by hand when the resources are no longer needed.
   example: |-
     git rm env/manifests/namespaces/shop/configmap/banner.yaml

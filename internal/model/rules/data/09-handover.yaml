@@ -5,11 +5,11 @@ rules:
   class: notice
   meaning: the -artifacts releases are not part of this move
   cause: >-
-    An `-artifacts` release holds the plain resources beside an app. Without a flag, `migrate` leaves it inline, and
-    apl-operator goes on deploying it.
+    An `-artifacts` release contains the plain resources that accompany an app. By default, `migrate` leaves the values
+    of these releases inline, and apl-operator continues to deploy them.
   fix: >-
     Add `--with-artifacts` to move these releases as apps, while apl-operator runs. `--all` writes one file for each
-    resource instead, which needs a handover with apl-operator paused.
+    resource instead. That option needs a handover (`migrate --artifacts`) while apl-operator is paused.
   example: |-
     kubectl apl migrate --with-artifacts --push --wait
 
@@ -18,9 +18,9 @@ rules:
   class: notice
   meaning: an -artifacts release holds a Secret with data
   cause: >-
-    The values of such a release are its resources, so its managed file would put the Secret's data in git. The release
-    stays inline, and apl-operator goes on deploying it. The other releases move.
-  fix: None is needed. If a platform version drops the Secret, `migrate` moves the release like any new app.
+    The values of an `-artifacts` release are its resources, so the managed values file would put the Secret's data in
+    git. The release keeps its inline values, and apl-operator continues to deploy it. The other releases are migrated.
+  fix: No action is needed. If a platform version drops the Secret, `migrate` moves the release like any new app.
   example: |-
     kubectl apl migrate --with-artifacts --dry-run -o wide
 
@@ -29,8 +29,8 @@ rules:
   class: harm, notice
   meaning: apl-operator is not known to be paused
   cause: >-
-    A running operator turns auto-sync back on for the old Applications. It is an error if it is running or its state is
-    unknown, and a warning if the cluster has none.
+    A running operator turns auto-sync back on for the old Applications. The finding is an error if the operator is
+    running or its state is unknown. The finding is a warning if the cluster has no operator.
   fix: Pause the operator, or whatever else writes these Applications, until the handover is done.
   example: |-
     kubectl patch applications.argoproj.io apl-operator-apl-operator \
@@ -41,8 +41,8 @@ rules:
   severity: error
   class: futile
   meaning: the old Application would be recreated
-  cause: An ApplicationSet or another Application manages it.
-  fix: Remove it from its owner, without deleting its resources.
+  cause: An ApplicationSet or another Application manages the old Application.
+  fix: Remove the old Application from its owner, without deleting its resources.
   example: |-
     ownerReferences:
     - {apiVersion: argoproj.io/v1alpha1, kind: ApplicationSet, name: shop}
@@ -51,7 +51,7 @@ rules:
   severity: error
   class: harm
   meaning: the old Application is being deleted
-  cause: Its finalizers make Argo CD delete its resources too.
+  cause: The Application's finalizers make Argo CD delete its resources too.
   fix: To keep the resources, remove the finalizers immediately.
   example: |-
     kubectl patch applications.argoproj.io shop-web-artifacts -n argocd \
@@ -62,8 +62,8 @@ rules:
   class: harm, notice
   meaning: resources have no file in the values repo
   cause: >-
-    It is an error if none of the Application's resources has a file. If only some lack one, it is a warning: they are
-    marked and stay in the cluster, but nothing syncs them.
+    The finding is an error if none of the Application's resources has a file. If only some resources have no file, the
+    finding is a warning. Those resources are marked and stay in the cluster, but nothing syncs them.
   fix: Write the files with `kubectl apl artifacts`, then run the handover again.
   example: |-
     kubectl apl artifacts --helmfile ../apl-core
@@ -91,9 +91,9 @@ rules:
   class: harm, notice
   meaning: manifest files are not pushed
   cause: >-
-    The upstream branch does not have the files as they are in HEAD. This is a warning while the old Applications still
-    need to be held, which comes first.
-  fix: Once the old Applications are held, push and run the handover again.
+    The upstream branch does not have the files as they are in HEAD. The finding is only a warning until you disable
+    auto-sync of the old Applications with `--hold`, which you must do before you push.
+  fix: After you run `migrate --artifacts --hold`, push and run the handover again.
   example: |-
     git push
     kubectl apl migrate --artifacts
@@ -103,9 +103,9 @@ rules:
   class: harm, notice
   meaning: no Application syncs the manifest directory
   cause: >-
-    The gitops Application that should adopt the resources does not exist. This is a warning while the old Applications
-    still need to be held.
-  fix: Create it once the files are pushed.
+    The gitops Application that should adopt the resources does not exist. The finding is only a warning until you
+    disable auto-sync of the old Applications with `--hold`.
+  fix: Create the Application once the files are pushed.
   example: |-
     kubectl apl bootstrap
 
@@ -114,11 +114,12 @@ rules:
   class: harm, notice
   meaning: the adopting Application is not ready
   cause: >-
-    It is an error if the gitops Application is being deleted, does not sync the files or would prune the resources. It
-    is a warning if it has not compared with git or seen the files yet.
+    The finding is an error if the gitops Application is being deleted, does not sync the files or would prune the
+    resources. The finding is a warning if Argo CD has not compared the Application with git yet, or has not seen the
+    files.
   fix: >-
     Check its path, branch and `directory` options, push the files and refresh it. `kubectl apl bootstrap` recreates a
-    deleted one.
+    deleted Application.
   example: |-
     kubectl annotate applications.argoproj.io gitops-ns-shop -n argocd \
       argocd.argoproj.io/refresh=normal
@@ -139,8 +140,9 @@ rules:
   class: notice
   meaning: the list of resources may be incomplete
   cause: >-
-    The old Application has never compared with its source, or cannot. Its resources are found only by their tracking
-    marks, among the kinds that the repo or other `-artifacts` Applications have.
+    Argo CD has never compared the old Application with its source, or the comparison fails. The Application's resources
+    can therefore be found only by their tracking labels or annotations. Only kinds that appear in the repository or in
+    other `-artifacts` Applications are searched.
   fix: Check that the plan lists all of its resources.
   example: |-
     kubectl apl migrate --artifacts --dry-run -o wide

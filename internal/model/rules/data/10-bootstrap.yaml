@@ -5,8 +5,9 @@ rules:
   class: notice
   meaning: the values repo URL comes only from otomi.yaml
   cause: >-
-    No live Application confirms the repo in `env/settings/otomi.yaml`, which may be left over from an older platform.
-  fix: Pass the repo and revision explicitly.
+    No live Application confirms the repository in `env/settings/otomi.yaml`, which may be left over from an older
+    platform.
+  fix: Pass the repository and revision explicitly.
   example: |-
     kubectl apl bootstrap --values-revision main \
       --values-repo-url https://git.example.com/values.git
@@ -16,8 +17,8 @@ rules:
   class: notice
   meaning: manifest directory is misnamed or missing
   cause: >-
-    A directory name is not a valid namespace, so it gets no Application. Or HEAD has no Application files yet, so the
-    root app has nothing to apply.
+    A directory name is not a valid namespace, so it gets no Application. The rule also applies if HEAD has no
+    Application files yet, because then the root app has nothing to apply.
   fix: Rename or remove the directory. Write Application files with `kubectl apl migrate`, and push.
   example: |-
     git mv env/manifests/namespaces/my_shop env/manifests/namespaces/my-shop
@@ -27,7 +28,8 @@ rules:
   class: notice
   meaning: manifest directory is not pushed
   cause: >-
-    As of the last fetch, the remote lacks the directory. Its Application shows a ComparisonError until it is there.
+    As of the last fetch, the remote does not have the directory. The directory's Application shows a ComparisonError
+    until you push the directory.
   fix: Push, or fetch if someone else already has.
   example: |-
     git push
@@ -37,8 +39,10 @@ rules:
   class: harm
   meaning: existing Application has a different source
   cause: >-
-    An Application of this name syncs another repo, branch or path. Repointing it would prune what it manages now.
-  fix: Match it with `--values-repo-url`, `--values-revision` and `--root-app`, or change the Application yourself.
+    An Application of this name syncs another repository, branch or path. Repointing it would prune what it manages now.
+  fix: >-
+    Set `--values-repo-url`, `--values-revision` and `--root-app` to match the existing Application, or change the
+    Application yourself.
   example: |-
     kubectl apl bootstrap --values-revision production --dry-run=server
 
@@ -46,7 +50,7 @@ rules:
   severity: error
   class: futile
   meaning: the Application is being deleted
-  cause: Anything applied to it now would be deleted with it.
+  cause: Anything applied to the Application now would be deleted with it.
   fix: Wait until it is gone, then run `bootstrap` again.
   example: |-
     kubectl wait --for=delete applications.argoproj.io/gitops-global -n argocd
@@ -56,7 +60,8 @@ rules:
   class: notice
   meaning: the existing sync policy is kept
   cause: >-
-    A manually synced Application stays manual. With `--sync=manual`, auto-sync that another field manager set stays on.
+    A manually synced Application stays manual. With `--sync=manual`, auto-sync stays enabled if another field manager
+    enabled it.
   fix: Review what a sync would do, then pass `--sync=auto`. To turn auto-sync off, run the command in the finding.
   example: |-
     kubectl apl bootstrap --sync=auto
@@ -66,9 +71,9 @@ rules:
   class: futile, notice
   meaning: apl-operator may overwrite the gitops Applications
   cause: >-
-    The operator is running, or its state is unknown, and it reapplies its own version of these Applications. This is an
-    error with `--sync=manual`, unless you pass `--accept-operator`. With a custom `--root-app`, the operator would also
-    create a second Application for the same path.
+    The operator is running, or its state is unknown, and it reapplies its own version of these Applications. The
+    finding is an error with `--sync=manual`, unless you pass `--accept-operator`. With a custom `--root-app`, the
+    operator would also create a second Application for the same path.
   fix: Pause the operator. Keep it paused if you use a custom `--root-app`.
   example: |-
     kubectl patch applications.argoproj.io apl-operator-apl-operator \
@@ -79,7 +84,9 @@ rules:
   severity: error, warning
   class: harm, notice
   meaning: another field manager owns a field
-  cause: Server-side apply found a different value set by another manager. With `--force-conflicts` this is a warning.
+  cause: >-
+    Server-side apply found a different value set by another manager. With `--force-conflicts`, the finding is a
+    warning.
   fix: Check which value is right. Pass `--force-conflicts` to take over the field.
   example: |-
     kubectl apl bootstrap --force-conflicts --dry-run=server

@@ -5,7 +5,7 @@ rules:
   class: notice
   meaning: another field manager may revert the change
   cause: The manager owns the field, and writes it again on its next apply.
-  fix: Change or stop the tool that the finding names.
+  fix: Change or stop the tool shown in the finding.
   example: |-
     kubectl get applications.argoproj.io shop-web -n argocd \
       -o yaml --show-managed-fields
@@ -15,8 +15,9 @@ rules:
   class: futile, notice
   meaning: apl-operator can overwrite this field
   cause: >-
-    The operator restores `spec.source` about every five minutes. This is a warning if it is paused or you pass
-    `--accept-operator`. It is an info if the cluster has no operator, or the operator sets the same value.
+    The operator restores `spec.source` about every five minutes. The finding is a warning if the operator is paused or
+    you pass `--accept-operator`. The finding is a note if the cluster has no operator, or the operator sets the same
+    value.
   fix: Pause the operator, or pass `--accept-operator`.
   example: |-
     kubectl patch applications.argoproj.io apl-operator-apl-operator \
@@ -54,8 +55,8 @@ rules:
   severity: error
   class: futile
   meaning: the Application is not the root app
-  cause: It does not sync the directory of Application files.
-  fix: Name the right one with `--root-app`, or create it with `kubectl apl bootstrap`.
+  cause: The Application does not sync the directory of Application files.
+  fix: Specify the root app with `--root-app`, or create it with `kubectl apl bootstrap`.
   example: |-
     kubectl apl handoff apps --root-app platform-apps
 
@@ -72,7 +73,8 @@ rules:
   severity: warning
   class: notice
   meaning: the root app has not been compared with git
-  cause: Argo CD has not compared it yet, or the comparison fails, so the effect of a sync is unknown.
+  cause: >-
+    Argo CD has not compared the root app with git yet, or the comparison fails, so the effect of a sync is unknown.
   fix: Check the root app's conditions.
   example: |-
     kubectl describe applications.argoproj.io gitops-ns-argocd -n argocd

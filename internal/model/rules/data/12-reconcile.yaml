@@ -6,8 +6,8 @@ rules:
   meaning: enabled app has no files in the repo
   cause: The app is either new or not migrated yet. Treating an unmigrated app as new would lose its overrides.
   fix: >-
-    Run `kubectl apl migrate APP` for an existing app, or pass `--accept-new=APP` for a new one. With the live
-    Applications in `-f`, `reconcile` can tell which it is.
+    Run `kubectl apl migrate APP` for an existing app, or pass `--accept-new=APP` for a new one. If you pass the live
+    Applications with `-f`, `reconcile` can determine whether the app is new.
   example: |-
     kubectl apl reconcile --helmfile ../apl-core --accept-new=harbor/harbor
 
@@ -16,9 +16,12 @@ rules:
   class: notice
   meaning: an app is enabled again, and does not sync yet
   cause: >-
-    Its Application file is back before apl-operator creates the app, so that the first sync has the overrides. The file
-    has `argocd.argoproj.io/skip-reconcile`, because the managed values are as old as the day the app was disabled.
-  fix: Run `reconcile --push` again after the operator's round, which replaces the file. apl-controller does that by itself.
+    The app's Application file is restored before apl-operator creates the app, so that the first sync includes your
+    overrides. The file has the annotation `argocd.argoproj.io/skip-reconcile`, because the managed values have not been
+    updated since the app was disabled.
+  fix: >-
+    After apl-operator's next reconciliation, run `reconcile --push` again to replace the file. apl-controller does this
+    automatically.
   example: |-
     kubectl apl reconcile --push --wait
 
@@ -27,12 +30,15 @@ rules:
   class: notice
   meaning: the platform has dropped the app
   cause: >-
-    apl-operator has left the app at an older version than the other apps, and the settings do not enable it. The operator does not delete
-    a dropped app, and no longer updates it. For a version or an app that the plugin does not know, a write may also have failed. The
-    message then says so, and the operator's next round tells.
+    apl-operator has left the app at an older version than the other apps, and the settings do not enable the app. When
+    the platform drops an app, the operator stops updating the app but does not delete it.
+
+
+    If the plugin does not know the platform version or the app, the cause may instead be a failed update. In that case
+    the message says so, and the operator's next reconciliation shows whether the app was dropped.
   fix: >-
-    To keep the app as it is, exclude it in `.apl.yaml`, or roll it back. To delete it with its data, take its Application file out of git,
-    push, and run `remove`. Then delete its value files.
+    To keep the app as it is, exclude it in `.apl.yaml`, or roll it back. To delete it with its data, remove its
+    Application file from git, push, and run `remove`. Then delete its values files.
   example: |-
     git rm env/manifests/namespaces/argocd/applications/keycloak-keycloak.yaml
     git commit -m 'Remove Keycloak' && git push
@@ -44,11 +50,11 @@ rules:
   class: notice
   meaning: apl-operator has not updated an enabled app
   cause: >-
-    The operator's write of this Application is missing, although the settings enable the app, or the platform's version always installs it.
-    The operator only logs a write that fails, and tries again in its next round, within five minutes.
+    apl-operator has not updated this Application, although the app is enabled in the settings or is always installed in
+    this platform version. If an update fails, the operator only logs the error, and retries within five minutes.
   fix: >-
-    Wait for that round, and run `reconcile --push`. If the warning stays, look for the error in the operator's log. If you know that the
-    platform has dropped the app, disable it in the settings.
+    Wait for the operator's next reconciliation, and run `reconcile --push`. If the warning stays, look for the error in
+    the operator's log. If you know that the platform has dropped the app, disable it in the settings.
   example: |-
     kubectl logs deployment/apl-operator -n apl-operator
 
@@ -57,11 +63,17 @@ rules:
   class: notice
   meaning: apl-operator does not write the app
   cause: >-
-    The Application was deleted, and the root app has created it again. If a person had deleted it, the operator writes it in its next
-    round. If that round ends without a write, the operator or one of its hooks had deleted it. `reconcile` and the controller then take
-    its Application file out of git, unless a person has made the last change of that file. Its value files stay, and the file returns
-    if the operator writes the app again.
-  fix: Wait for the operator's next round, and run `reconcile --push`. If the Application is still there, run `remove`.
+    The Application was deleted, and the root app has created it again. If a person deleted the Application,
+    apl-operator updates it in the next reconciliation. If the operator does not update the Application, then the
+    operator or one of its hooks deleted it.
+
+
+    In that case, `reconcile` and the controller remove the Application file from git, unless a person made the last
+    change to that file. The app's values files stay in git. The Application file is restored if the operator writes the
+    app again.
+  fix: >-
+    Wait for the operator's next reconciliation, and run `reconcile --push`. If the Application is still there, run
+    `remove`.
   example: |-
     kubectl apl remove otomi-operator/otomi-operator
 
@@ -70,20 +82,24 @@ rules:
   class: notice
   meaning: the platform's update removes a generated password
   cause: >-
-    The platform no longer renders an ExternalSecret with a generator, usually because its app is disabled or dropped. The sync deletes the
-    Secret too, as it would without the move to git. If an override has a part in the removal, the app is held for `data-loss` instead.
-  fix: Nothing needs to be done. If you need the password later, save its Secret before you disable the app or upgrade.
+    The platform no longer renders an ExternalSecret with a generator, usually because its app is disabled or dropped.
+    The sync deletes the Secret too, as it would without the move to git. If an override contributes to the removal, the
+    update is held and reported as `data-loss` instead.
+  fix: No action is needed. If you need the password later, save its Secret before you disable the app or upgrade.
   example: |-
     kubectl get secret keycloak -n apl-secrets -o yaml > ~/keycloak-secret.yaml
 
 - id: guard-missing
   severity: info
   class: notice
-  meaning: nothing ties git's values to this cluster
+  meaning: the values in git are not tied to this cluster
   cause: >-
-    The values repo lacks `env/manifests/namespaces/argocd/cluster-guard.yaml`. After a reinstall, the root app would replace the operator's
-    new values with git's old ones. The file needs the uid of the Namespace `kube-public`, from the cluster or from a recording.
-  fix: Run `reconcile` as a user who may get that Namespace. The controller adds the file by itself.
+    The values repo does not have the guard file `env/manifests/namespaces/argocd/cluster-guard.yaml`. After a
+    reinstall, the root app would replace the operator's new values with the old values from git. To write the file, the
+    plugin needs the UID of the `kube-public` Namespace, from the cluster or from a recording.
+  fix: >-
+    Run `reconcile` as a user who is allowed to get the `kube-public` Namespace. The controller adds the file
+    automatically.
   example: |-
     kubectl apl reconcile --push
 
@@ -92,41 +108,49 @@ rules:
   class: harm, notice
   meaning: git's values belong to another cluster
   cause: >-
-    The guard has another uid than this cluster's Namespace `kube-public`, so the root app applies nothing, and the apps run without their
-    overrides. `reconcile` writes the new uid once every moved app has this cluster's values. It refuses a cluster whose apps read git
-    already, because that is no reinstall.
+    The UID in `cluster-guard.yaml` differs from the UID of this cluster's `kube-public` Namespace. The root app
+    therefore applies nothing, and the apps run without their overrides. `reconcile` writes the new UID once every
+    migrated app has this cluster's values. If the cluster's apps already read their values from git, the cluster is not
+    a fresh installation, and `reconcile` rejects it.
   fix: >-
-    After a reinstall, run `reconcile --push`, and answer its errors. Otherwise check `--context`. If the cluster was restored with its
-    Applications, as from a backup of all objects, delete the guard and commit; the next `reconcile` writes a new one.
+    After a reinstall, run `reconcile --push` and fix the errors that it reports. Otherwise check `--context`. If the
+    cluster was restored together with its Applications, for example from a full backup, delete `cluster-guard.yaml` and
+    commit. The next `reconcile` writes a new guard file.
   example: |-
     kubectl apl reconcile --push --wait
 
 - id: restore-stale
   severity: error, warning
   class: harm, notice
-  meaning: a new cluster would get something old from git
+  meaning: a new cluster would get outdated values from git
   cause: >-
-    For a new cluster, `reconcile` cannot update an app that has an Application file, for example because `.apl.yaml` excludes it
-    and the platform computes other values than git has (error). Or an override is in conflict, or keeps a value that the platform has changed (error). Or another file still
-    has the old URL of the values repo (warning).
+    The finding is an error if `reconcile` cannot update an app for the new cluster, although the app has an Application
+    file. For example, `.apl.yaml` excludes the app, and the platform now computes different values. The finding is also
+    an error if an override has a conflict, or keeps a value that the platform has changed. The finding is a warning if
+    another file still contains the old URL of the values repo.
   fix: >-
-    Remove the cause, or delete the app's Application file so that the operator installs it inline. For an override, run the
-    printed command, or `kubectl apl values APP --keep KEY --write` if its value is meant. Edit other files by hand.
+    Remove the cause, or delete the app's Application file so that the operator installs it inline. For an override, run
+    the printed command. To keep the override's value instead, run `kubectl apl values APP --keep KEY --write`. Edit
+    other files by hand.
   example: |-
     git grep -l git.old.example.com
 
 - id: restore-fixed
   severity: warning
   class: notice
-  meaning: an override comes too late on a new cluster
+  meaning: an override is applied too late on a new cluster
   cause: >-
-    In a restore, the operator creates each app with the managed values alone, and the root app brings the overrides a
-    minute later. By then the API server refuses a change of an immutable field, and with it the app's whole sync. A volume
-    can grow later, but a database needs its size for the recovery. The warning also says if the chart is not available.
-    Edits and `validate` warn of the size of a database while the cluster still runs.
+    During a restore, apl-operator creates each app with only the managed values. The root app applies your overrides
+    about a minute later. If an override changes an immutable field, the API server rejects the change, and the app's
+    whole sync fails. A volume can be expanded later, but a database needs its full size for the recovery.
+
+
+    The warning also tells you if the chart is not available. Edits and `validate` warn about an overridden database
+    size in advance, while the cluster is still running.
   fix: >-
-    Put the value into the platform's settings too, before the installation. The warning ends once `reconcile` has committed that value. Otherwise `kubectl apl status` names the object to
-    create again. Deleting a claim or a database can lose its data.
+    Before the installation, add the value to the platform's settings as well. The warning disappears once `reconcile`
+    has committed that value. If the cluster is already installed, `kubectl apl status` shows which object you need to
+    recreate. Deleting a PVC or a database can destroy its data.
   example: |-
     # env/databases/harbor.yaml
     spec:
@@ -135,13 +159,14 @@ rules:
 - id: secret-changed
   severity: error, info
   class: leak
-  meaning: another value is at a place that .apl.yaml excepts
+  meaning: a secret that .apl.yaml accepts has a new value
   cause: >-
-    An exception covers the value that git has. The update or submission has another secret there, such as a real
-    password in place of a chart's default. Or the accepted value has left git, and a new one has come since.
+    An exception in `.apl.yaml` covers only the value that is already in git. The update or submission has a different
+    secret at that path, such as a real password instead of a chart's default. The rule also applies if the accepted
+    value was removed from git, and a new value appeared later.
   fix: >-
-    Use the chart's option for an existing Secret. If the new value may be in git too, name the app in
-    `reconcile --accept-secrets`. For a submission, a maintainer commits the custom file.
+    Use the chart's option for an existing Secret. If the new value is safe to store in git, run `reconcile
+    --accept-secrets=APP`. For a submission, ask a maintainer to commit the custom values file.
   example: |-
     kubectl apl reconcile --accept-secrets=gitea/gitea-valkey --push
 
@@ -150,8 +175,8 @@ rules:
   class: unchecked, notice
   meaning: a file of the app cannot be read
   cause: >-
-    A value file, the Application file or the app's file in `env/apps` is a folder, is too large, or is a symbolic link
-    without a target. The managed file, the Application file and their folders cannot be links at all, because
+    A values file, the Application file or the app's file in `env/apps` is a folder, is too large, or is a symbolic link
+    without a target. The managed values file, the Application file and their folders cannot be links at all, because
     `reconcile` writes them. Only this app is blocked.
   fix: Replace it with a regular file, and commit it.
   example: |-
@@ -162,21 +187,22 @@ rules:
   class: harm, notice
   meaning: the inline values were not written by apl-operator
   cause: >-
-    Another field manager wrote `spec.source.helm.values` last, so they may hold an edit. Taken for managed values, that
-    edit would be lost at the next `reconcile`. This is a warning in `schema publish`.
+    Another field manager wrote `spec.source.helm.values` last, so the inline values may contain a manual edit. If that
+    edit were stored as a managed value, it would be lost at the next `reconcile`. The finding is a warning in `schema
+    publish`.
   fix: >-
-    To discard the edit, wait for the operator's next round. To keep it as an override, migrate with `--helmfile`, or
-    set it in the app's raw values.
+    To discard the edit, wait for the operator's next reconciliation. To keep it as an override, migrate with
+    `--helmfile`, or set it in the app's raw values.
   example: |-
     kubectl apl migrate shop/web --helmfile ../apl-core
 
 - id: override-uncommitted
   severity: error
   class: harm
-  meaning: a file that has to follow has uncommitted changes
+  meaning: a file that needs an update has uncommitted changes
   cause: >-
-    The platform has changed a followed list or text, so `reconcile` has to write the custom file or `overrides.yaml`.
-    That would commit or lose your changes of the file.
+    The platform has changed a list or a multi-line string that your override follows, so `reconcile` has to update the
+    custom values file or `overrides.yaml`. Writing the file would either commit or discard your uncommitted changes.
   fix: Commit the changes, or stash them.
   example: |-
     git stash
@@ -184,29 +210,31 @@ rules:
 - id: objects-unchecked
   severity: error, warning, info
   class: unchecked
-  meaning: the app's objects could not be checked
+  meaning: not all objects of the app could be checked
   cause: >-
-    Before a command changes an app, it renders the app as it was and as it will be. A chart was not available at the
-    revision that the app needs, or the controller ran out of time. So nothing tells whether the sync fails, or deletes data.
-    An app that renders neither before nor after the change is unchecked too, unless other apps render each changed file that it reads.
+    Before a command changes an app, the command renders the app with and without the change. The chart was not
+    available at the required revision, or the controller ran out of time. It is therefore unknown whether the sync will
+    fail or delete data. An app that fails to render both before and after the change is also unchecked. Such an app is
+    not reported if other apps that do render use all of its changed files.
 
 
-    `reconcile`, `collect` and the controller hold such an app if it has overrides, and report an error. The controller tries again.
-    The finding is a note for an app without overrides, and for an object of a kind whose CRD is not known.
+    If the app has overrides, `reconcile`, `collect` and the controller report an error and do not update the app. The
+    controller retries later. The finding is only a note for an app without overrides, and for a custom resource whose
+    CRD is not known.
   fix: >-
-    Make the chart available with `--charts DIR` or `--fetch`. If an old chart is gone for good, compare the objects yourself, and
-    pass `--accept-risks=APP` to `reconcile` or `collect`. For an assumed app, pass its Application with `-f`, or add its folder to
-    `preview.ignore` if nothing deploys it.
+    Make the chart available with `--charts DIR` or `--fetch`. If an old chart no longer exists, compare the objects
+    yourself, and pass `--accept-risks=APP` to `reconcile` or `collect`. For an assumed app (a chart or overlay that has
+    no Application in git), pass its Application with `-f`. If nothing deploys the folder, add it to `preview.ignore`.
   example: |-
     kubectl apl reconcile --repo values --charts apl-core
 
 - id: chart-repo-differs
   severity: warning
   class: notice
-  meaning: spec.source names another chart repository than git
+  meaning: spec.source and git use different chart repositories
   cause: >-
-    `reconcile` never changes a chart's repository, because whoever may patch an Application could then replace the
-    chart for good. The app's values stay too: they were computed for the other chart.
+    `reconcile` never changes a chart's repository, because anyone who can patch an Application could then replace the
+    chart permanently. The app's values are not updated either, because they were computed for the other chart.
   fix: >-
     If the platform has moved its charts, set `repoURL` in the Application file. For a chart of your own, reconcile with
     `--helmfile`.
@@ -218,9 +246,9 @@ rules:
   class: notice
   meaning: apl-operator sets another destination than git
   cause: >-
-    `reconcile` never changes an Application's destination, because Argo CD would deploy the app a second time and
-    leave the first behind. The app's values, chart and other fields are still updated.
-  fix: If the app is to move, set `spec.destination` in its Application file.
+    `reconcile` never changes an Application's destination, because Argo CD would deploy the app a second time and leave
+    the first deployment behind. The app's values, chart and other fields are still updated.
+  fix: To move the app, set `spec.destination` in its Application file.
   example: |-
     destination:
       server: https://kubernetes.default.svc
@@ -229,25 +257,26 @@ rules:
 - id: gate-differs
   severity: error, warning
   class: harm, notice
-  meaning: settings and release registry disagree
+  meaning: settings and release list disagree
   cause: >-
-    One says that the release is installed, and the other that it is not. This is an error if files would be added or
-    removed as a result.
-  fix: Regenerate the registry from these settings, or correct the reported flag.
+    The settings and the release list (`--releases`) disagree about whether the release is installed. The finding is an
+    error if files would be added or removed as a result.
+  fix: Regenerate the release list from these settings, or correct the reported flag.
   example: |-
     kubectl apl reconcile --helmfile ../apl-core
 
 - id: application-removed
   severity: error, info
   class: harm
-  meaning: the app is disabled and its Application file must go
+  meaning: a disabled app's Application file must be removed
   cause: >-
-    Argo CD keeps a protected Application after its file is removed, and its value files stay in git; this is an info.
-    A running apl-operator deletes it all the same, with its data. An unprotected one is an error, because Argo CD
-    would delete it and its workloads.
+    If the Application is protected with `Prune=false,Delete=false`, Argo CD keeps it after its file is removed, and the
+    finding is a note. The app's values files stay in git. A running apl-operator still deletes the Application,
+    together with its data. If the Application is not protected, the finding is an error, because Argo CD would delete
+    the Application and its workloads.
   fix: >-
     If the Application is still there once the commit is synced, run `kubectl apl remove APP`. For the error, first add
-    this annotation to the Application file and let it sync.
+    the annotation from the example to the Application file and let it sync.
   example: |-
     annotations:
       argocd.argoproj.io/sync-options: Prune=false,Delete=false
@@ -257,10 +286,10 @@ rules:
   class: harm, notice
   meaning: cannot update the Application file cleanly
   cause: >-
-    The file is unreadable, belongs to something else, or holds other resources that would be lost; or the Application
-    is in a different file. It is a warning if a rewrite only loses comments, or if another file in the directory is
-    unreadable. `migrate` also warns of a second definition elsewhere in the repo, such as in an app-of-apps folder:
-    whatever applies that file can put the inline values back.
+    The Application file is unreadable, defines something else, or contains other resources that would be lost. The rule
+    also applies if the Application is in a different file. The finding is a warning if a rewrite only loses comments,
+    or if another file in the directory is unreadable. `migrate` also warns of a second definition elsewhere in the
+    repository, such as in an app-of-apps folder. Applying that second file can restore the inline values.
   fix: Correct or move the file, so that each Application is alone in `<namespace>-<releaseName>.yaml`.
   example: |-
     cd env/manifests/namespaces/argocd/applications
@@ -271,7 +300,8 @@ rules:
   class: unchecked
   meaning: no input to update the artifacts from
   cause: >-
-    The repo has resources of `-artifacts` releases, but this run has neither their charts nor their rendered output.
+    The repository has resources of `-artifacts` releases, but this run has neither their charts nor their rendered
+    output.
   fix: Pass `--charts` or `--rendered`, or leave them unchanged with `--skip-artifacts`.
   example: |-
     kubectl apl reconcile --releases releases.json --managed managed \
@@ -282,9 +312,9 @@ rules:
   class: unchecked
   meaning: cannot determine the Application's sources
   cause: >-
-    An app was enabled, and there is no Application file to copy the repos from. Or the registry names a chart that is
-    not a directory in the charts repo.
-  fix: Pass both repos and their revisions. For a wrong chart path, regenerate the registry.
+    An app was enabled, and there is no Application file to copy the repositories from. The rule also applies if the
+    release list (`--releases`) refers to a chart that is not a directory in the charts repository.
+  fix: Pass both repositories and their revisions. For a wrong chart path, regenerate the release list.
   example: |-
     kubectl apl reconcile --helmfile ../apl-core \
       --charts-repo-url https://git.example.com/apl-core.git --revision v1 \

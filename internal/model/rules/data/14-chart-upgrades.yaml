@@ -4,7 +4,7 @@ rules:
   severity: error, warning
   class: futile
   meaning: the new chart no longer has this key
-  cause: The key is in the old chart only. This is an error if the new schema rejects it.
+  cause: The key is in the old chart only. The finding is an error if the new schema rejects it.
   fix: Find the files that set it, and remove or rename it there.
   example: |-
     kubectl apl schema diff old/charts/web new/charts/web --repo .
@@ -24,7 +24,7 @@ rules:
   class: futile
   meaning: the new chart's defaults fail its own schema
   cause: The chart cannot be installed unless your values replace the invalid or missing default.
-  fix: Set the value in the custom file, or report it to the chart's maintainers.
+  fix: Set the value in the custom values file, or report it to the chart's maintainers.
   example: |-
     helm lint new/charts/web
 
@@ -33,7 +33,8 @@ rules:
   class: futile, notice
   meaning: the new chart drops Kubernetes versions
   cause: >-
-    Its `kubeVersion` excludes versions that the old chart allowed. This is an error if it excludes `--kube-version`.
+    The new chart's `kubeVersion` excludes versions that the old chart allowed. The finding is an error if it excludes
+    `--kube-version`.
   fix: Upgrade Kubernetes first if your version is affected.
   example: |-
     kubeVersion: ">=1.29.0"   # old Chart.yaml
@@ -55,7 +56,7 @@ rules:
   cause: >-
     The subchart was enabled, and the new chart drops it or disables it by default. A sync with pruning deletes all of
     its resources.
-  fix: Enable it in the custom file, or back up its data before the upgrade.
+  fix: Enable it in the custom values file, or back up its data before the upgrade.
   example: |-
     postgresql:
       enabled: true
@@ -64,7 +65,7 @@ rules:
   severity: error
   class: unchecked
   meaning: the charts have nothing to compare
-  cause: Neither has a schema, default values or CRDs, so an empty diff proves nothing.
+  cause: Neither chart has a schema, default values or CRDs, so an empty diff proves nothing.
   fix: Check that both arguments are the right charts, with all their files.
   example: |-
     helm show values new/charts/web
@@ -74,7 +75,7 @@ rules:
   class: futile
   meaning: the new chart rejects the app's values
   cause: A custom value that was valid fails in the new chart's schema or templates, or a newly required value is missing.
-  fix: Update the custom file before you upgrade the chart.
+  fix: Update the custom values file before you upgrade the chart.
   example: |-
     replicas: 1   # the new schema requires at least 2
 
@@ -82,7 +83,8 @@ rules:
   severity: error, warning
   class: futile, notice
   meaning: the new chart rejects a managed value
-  cause: The managed file was computed for the old chart. It is an error if a template fails on the value.
+  cause: >-
+    The managed values file was computed for the old chart. The finding is an error if a template fails on the value.
   fix: Run `reconcile` with the new platform version to regenerate it.
   example: |-
     kubectl apl reconcile --helmfile ../apl-core
@@ -90,13 +92,14 @@ rules:
 - id: upgrade-loses-data
   severity: error
   class: harm
-  meaning: an upgrade ends an override, and would delete data
+  meaning: an upgrade ignores an override, and would delete data
   cause: >-
-    The new chart does not read a key of the custom file, and leaves out an object that holds data, such as a claim. The
-    app prunes automatically, so `reconcile` and the controller keep it on its old chart and values.
+    The new chart does not read a key of the custom values file, and therefore no longer renders an object that holds
+    data, such as a PVC. The app prunes automatically, so `reconcile` and the controller keep it on its old chart and
+    values.
   fix: >-
-    Add the key that replaces it. Keep the old key until the upgrade has arrived, because the old chart needs it. If the
-    data may go, remove the override.
+    Add the new key that replaces the old one. Keep the old key until the upgrade is deployed, because the old chart
+    needs it. If you do not need the data, remove the override.
   example: |-
     persistence: {enabled: true}   # only the old chart reads this
     storage: {enabled: true}       # add this for the new chart
@@ -135,7 +138,7 @@ rules:
   severity: info
   class: notice
   meaning: neither chart defines this key
-  cause: The key is in the defaults and schema of neither chart, and removing it changes no rendered object.
+  cause: Neither chart has the key in its defaults or schema, and removing it changes no rendered object.
   fix: Correct or remove it. It may be a typo or a leftover.
   example: |-
     replcas: 3   # should be replicas
@@ -144,7 +147,7 @@ rules:
   severity: info
   class: notice
   meaning: an override equals the new default
-  cause: The new chart sets the same value by itself.
+  cause: The new chart has the same value as its default.
   fix: Remove the override, unless you want to pin the value.
   example: |-
     replicas: 2   # the default changes from 1 to 2

@@ -10,8 +10,8 @@ rules:
     team app nor excluded in `.apl.yaml`.
 
 
-    The submitter must be allowed to patch that Application, and match `apl.io/submitted-by`. An app that is not
-    migrated yet is a warning.
+    The submitter must be allowed to patch that Application, and match `apl.io/submitted-by`. If the app is not migrated
+    yet, the finding is a warning.
   fix: Use `kubectl apl submit`, which builds a valid ConfigMap. Check the app's name and your permissions.
   example: |-
     kubectl auth can-i patch applications.argoproj.io/shop-web -n argocd
@@ -21,8 +21,7 @@ rules:
   severity: error, warning
   class: futile, notice
   meaning: message from the webhook
-  cause: >-
-    `submit` received a denial or warning that names no rule, and passes it on.
+  cause: The webhook returned a denial or a warning without a rule ID, and `submit` shows that message unchanged.
   fix: Follow the message, then test the submission with a server-side dry run.
   example: |-
     kubectl apl submit shop/web -f values.custom.yaml --dry-run=server
@@ -32,10 +31,11 @@ rules:
   class: harm
   meaning: the submission could overwrite changes in git
   cause: >-
-    The custom file changed after the submitter saw it, or the submission does not record which version it is based on.
+    The custom values file changed after the submitter saw it, or the submission does not record which version it is
+    based on.
   fix: >-
-    Read the current file with `submit --current`, redo the change in it, and submit that. If no base is recorded, a
-    maintainer can review the difference and run `collect --accept-unseen=APP`.
+    Read the current file with `submit --current`, redo the change in it, and submit that. If the submission does not
+    record a version, a maintainer can review the difference and run `collect --accept-unseen=APP`.
   example: |-
     kubectl apl submit shop/web --current > current.yaml
     kubectl apl submit shop/web -f current.yaml --wait
@@ -85,7 +85,7 @@ rules:
   severity: error
   class: futile
   meaning: the app has no Application in the cluster
-  cause: The Application names the chart, so the values cannot be validated without it.
+  cause: The values cannot be validated without the Application, because the Application specifies the chart.
   fix: Check `--context`. If the app was removed, delete the submission's ConfigMap.
   example: |-
     kubectl apl collect --context production
@@ -94,8 +94,12 @@ rules:
   severity: error, warning
   class: harm, notice
   meaning: the submission changed during collection
-  cause: It was updated or withdrawn after `collect` read it, or, as an error, while `submit --wait` was waiting for it.
-  fix: Run `collect` again to pick up the newer version. A submitter checks the file with `submit --current`.
+  cause: >-
+    The submission was updated or withdrawn after `collect` read it. The finding is an error if the submission changed
+    while `submit --wait` was waiting.
+  fix: >-
+    Run `collect` again to pick up the newer version. If you submitted the values, check the file with `submit
+    --current`.
   example: |-
     kubectl apl collect
 
@@ -104,8 +108,8 @@ rules:
   class: notice
   meaning: a published chart's schema does not compile
   cause: >-
-    `schema publish` publishes the chart, but the webhook cannot validate values against this schema. Its
-    `--unevaluable` flag decides whether it denies them.
+    `schema publish` publishes the chart, but the webhook cannot validate values against this schema. The webhook's
+    `--unevaluable` flag determines whether the values are denied.
   fix: Report the error to the chart's maintainers, and publish again once it is fixed.
   example: |-
     "replicas": {"type": "int"}   # must be "integer"

@@ -4,7 +4,7 @@ rules:
   severity: error
   class: harm
   meaning: the file has changes that export would overwrite
-  cause: It differs from the cluster and is not what an earlier export wrote, so it is left unchanged.
+  cause: The file differs from the cluster, and was changed since the last export. `export` leaves the file unchanged.
   fix: If the cluster is right, update the file by hand, or remove it and export again.
   example: |-
     git rm env/manifests/namespaces/argocd/appproject/shop.yaml
@@ -16,9 +16,12 @@ rules:
   class: leak, notice
   meaning: cannot export the resource safely
   cause: >-
-    It cannot be written as equivalent YAML, contains a Secret, or was named but is not something that `export` handles.
-    It is a warning where a project's role was applied with `jwtTokens`: each sync of the file makes those tokens valid again.
-    Tokens that only Argo CD's server has registered are left out.
+    The resource cannot be written as equivalent YAML, or contains a Secret. The rule also applies if you request a
+    resource that `export` does not support.
+
+
+    The finding is a warning if an AppProject role was applied with `jwtTokens`, because each sync of the exported file
+    makes those tokens valid again. Tokens that were registered only by the Argo CD server are not exported.
   fix: Correct the resource in the cluster, or leave it out and read it with kubectl.
   example: |-
     kubectl get appproject shop -n argocd -o yaml
@@ -58,8 +61,8 @@ rules:
   class: notice
   meaning: a kind was not read in all namespaces
   cause: >-
-    You may not list it there. Instances were not exported, or the Applications outside Argo CD's namespace were not
-    counted. The rest was exported.
-  fix: Ask for that permission, or name the kinds that you want.
+    You are not allowed to list the kind in all namespaces. As a result, instances were not exported, or Applications
+    outside Argo CD's namespace were not counted. Everything else was exported.
+  fix: Ask for permission to list the kind in all namespaces, or select the kinds that you want with `--kinds`.
   example: |-
     kubectl apl export --kinds AppProject,Application,ApplicationSet

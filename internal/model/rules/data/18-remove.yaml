@@ -14,7 +14,7 @@ rules:
   severity: error
   class: harm
   meaning: the Application deploys a different app
-  cause: Its name matches, but its namespace and release name are not the ones you gave.
+  cause: The Application's name matches, but its namespace and release name are not the ones you gave.
   fix: Check the `namespace/releaseName` argument.
   example: |-
     shop-eu/web   # Application shop-eu-web
@@ -24,7 +24,7 @@ rules:
   severity: error
   class: futile
   meaning: an ApplicationSet owns the Application
-  cause: The ApplicationSet would recreate it.
+  cause: The ApplicationSet would recreate the Application.
   fix: Remove the app from the ApplicationSet instead.
   example: |-
     kubectl edit applicationset shop -n argocd
@@ -35,7 +35,7 @@ rules:
   meaning: the Application file is still in git
   cause: >-
     The file is in the working tree, in HEAD or on the remote branch as last fetched, so the root app would recreate the
-    Application. This is a warning if the Application is already deleted.
+    Application. The finding is a warning if the Application is already deleted.
   fix: Remove the file, commit and push.
   example: |-
     git rm env/manifests/namespaces/argocd/applications/shop-web.yaml
@@ -60,7 +60,9 @@ rules:
   cause: >-
     The Application that syncs this app still saw its file in the last comparison, or is syncing now. The rule also
     applies if `--root-app` does not exist.
-  fix: Push the file's removal. `remove` waits a minute for the next comparison, which you can also request. Check `--root-app`.
+  fix: >-
+    Push the file's removal. `remove` waits a minute for the next comparison, and you can trigger that comparison with a
+    refresh. Check `--root-app`.
   example: |-
     kubectl annotate applications.argoproj.io gitops-ns-argocd -n argocd \
       argocd.argoproj.io/refresh=normal
@@ -70,8 +72,8 @@ rules:
   class: futile, notice
   meaning: apl-operator could recreate the Application
   cause: >-
-    The operator creates an Application for every release enabled in its checkout. This is an error if neither the
-    settings nor `--releases` show that this one is disabled.
+    The operator creates an Application for every release enabled in its checkout. The finding is an error if neither
+    the settings nor `--releases` show that this one is disabled.
   fix: Push the change that disables the app, or pause the operator.
   example: |-
     kubectl apl remove harbor/harbor
@@ -80,7 +82,7 @@ rules:
   severity: warning
   class: notice
   meaning: another tool could recreate the Application
-  cause: A field manager outside the platform has written its spec.
+  cause: A field manager outside the platform has written the Application's spec.
   fix: Identify the tool, and remove the Application from its configuration.
   example: |-
     kubectl get applications.argoproj.io shop-web -n argocd \
@@ -108,7 +110,8 @@ rules:
   severity: warning
   class: harm
   meaning: removal deletes data or other apps' resources
-  cause: Some of the app's resources hold data, or take other resources with them, as a namespace or CRD does.
+  cause: >-
+    Some of the app's resources hold data. Deleting a Namespace or a CRD also deletes the resources that belong to it.
   fix: Review the list and back up what you need. `--orphan` keeps all resources.
   example: |-
     kubectl apl remove shop/web --dry-run=server
@@ -118,8 +121,9 @@ rules:
   class: notice
   meaning: a removal check is incomplete
   cause: >-
-    The app's resources, its AppProject or the remote branch could not be checked. The app may target another cluster or
-    never have been compared, its resources may be unreadable or too many, or the branch has no fetched upstream.
+    The app's resources, its AppProject or the remote branch could not be checked. For example, the app targets another
+    cluster, or Argo CD has never compared it. The app's resources may also be unreadable or too numerous, or the branch
+    may have no fetched upstream.
   fix: Check the reported item yourself.
   example: |-
     git fetch
@@ -139,7 +143,7 @@ rules:
   severity: warning
   class: notice
   meaning: app not found
-  cause: The cluster has no Application for it, and the repo has no value files.
+  cause: The cluster has no Application for the app, and the repository has no values files.
   fix: Check the spelling. Apps are named `namespace/releaseName`, as `status` lists them.
   example: |-
     kubectl apl status

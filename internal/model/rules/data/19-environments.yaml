@@ -5,10 +5,11 @@ rules:
   class: futile, notice
   meaning: a file that defines environments is invalid
   cause: >-
-    `cicd.yaml`, `cluster-defaults.yaml`, a request or an `identity.yaml` does not parse, or does not give each environment one
-    name, one tier and one chart. No command edits any file while one is invalid. `validate` also warns of a file that is not deployed,
-    and of a missing key that the Application of an ApplicationSet chart may still set.
-  fix: Correct the line that the finding names. For `identity.yaml`, correct the request that it is written from.
+    `cicd.yaml`, `cluster-defaults.yaml`, an ApplicationEnvironment request or an `identity.yaml` does not parse, or
+    does not give each environment one name, one tier and one chart. No command edits any file while one is invalid.
+    `validate` also warns about a file that is not deployed. A missing key is only a warning if the Application of an
+    ApplicationSet chart might set that key.
+  fix: Correct the line shown in the finding. For `identity.yaml`, correct the request that the file is generated from.
   example: |-
     deploy:
       environments:
@@ -20,9 +21,10 @@ rules:
   class: futile, notice
   meaning: the environment cannot be rendered
   cause: >-
-    Its value files cannot be read, a template fails on its values, or the chart renders no object. It is a warning where the values
-    of a gitops repo come from the cache, or where that repo has no value file for the environment.
-  fix: Run `helm template` with the same files for the whole message, which can quote values.
+    The environment's values files cannot be read, a template fails on its values, or the chart renders no object. The
+    finding is a warning if the values of a gitops repository come from the cache, or if that repository has no values
+    file for the environment.
+  fix: Run `helm template` with the same files to see the full error message, which may contain values.
   example: |-
     helm template shop-dev web -f glidepath/base.yaml -f glidepath/envs/dev.yaml
 
@@ -30,9 +32,12 @@ rules:
   severity: error
   class: futile
   meaning: the validator image does not match the default chart
-  cause: The image has its own copy of the chart, so with another tag it checks values against a chart that nothing renders.
+  cause: >-
+    The validator image contains its own copy of the chart. If the image tag differs from the default chart's revision,
+    the validator checks values against the wrong chart version.
   fix: >-
-    Give `valuesValidatorImage` the tag of `defaultChart.targetRevision`. `chart upgrade` moves both, unless the image has a digest.
+    Set the tag of `valuesValidatorImage` to `defaultChart.targetRevision`. `chart upgrade` updates both fields, unless
+    the image has a digest.
   example: |-
     valuesValidatorImage: platform/validator:v1.1.0
 
@@ -40,7 +45,9 @@ rules:
   severity: warning
   class: notice
   meaning: cicd.yaml and the request disagree
-  cause: A Flight environment gets its chart from its ApplicationEnvironment request. `cicd.yaml` only asks for one.
+  cause: >-
+    A Flight environment gets its chart from its ApplicationEnvironment request. A chart in `cicd.yaml` has no effect
+    until it is copied to the request.
   fix: Run `chart sync`, and merge its branch. Create the request first if there is none.
   example: |-
     kubectl apl chart sync
@@ -59,10 +66,11 @@ rules:
   class: futile, notice
   meaning: the AppProject may not allow the chart's repo
   cause: >-
-    Argo CD stops syncing an Application whose project does not list the repo. It is a warning where the project was found neither
-    in the cluster nor in the tenants repo, or inherits from a global project. `validate` knows only the projects in the tenants repo;
-    if that has some, but not this one, it is a note.
-  fix: Have the repo added to the project first.
+    Argo CD stops syncing an Application whose project does not allow the chart's repository. The finding is a warning
+    if the project inherits from a global project, or is not found in the cluster or the tenants repository. `validate`
+    knows only the projects in the tenants repository. If that repository has other projects but not this one,
+    `validate` reports a note.
+  fix: Have the repository added to the project first.
   example: |-
     spec:
       sourceRepos: [https://git.example.test/billing-charts]
@@ -72,10 +80,16 @@ rules:
   class: unchecked, notice
   meaning: the old and the new chart were not compared
   cause: >-
-    One side fails to render, or renders no object; two empty renders prove nothing. Or the tenants repo names an app's repo that is
-    not cloned in `--apps`. It is a warning where `--apps` or `--tenants` is missing, so that a whole tier was not read, where the
-    inputs lack an environment that may follow the default, and where `--finish` finds a canary that never ran.
-  fix: Correct the values or the chart, or pin the environment so that the upgrade leaves it alone. Add the repos that are missing.
+    The old or the new chart fails to render, or renders no objects, so there is nothing to compare. The finding is also
+    an error if the tenants repository refers to an app repository that is not cloned under `--apps`.
+
+
+    The finding is a warning if `--apps` or `--tenants` is missing, because a whole tier of environments was not read.
+    It is also a warning if an environment that may use the default chart is missing from the inputs, or if `--finish`
+    finds a canary that never ran.
+  fix: >-
+    Correct the values or the chart, or pin the environment so that the upgrade does not affect it. Add the repositories
+    that are missing.
   example: |-
     kubectl apl chart set shop/dev --revision v1.0.0
 
@@ -84,9 +98,13 @@ rules:
   class: futile, notice
   meaning: a pin to the new default stays
   cause: >-
-    `--finish` removes a pin only if the environment then gets the default that it moves. One on another cluster is a note.
-    It is a warning where another pin would take its place or the request was not read, and an error where the cluster is unknown.
-  fix: Finish the upgrade on each cluster, with `clusterName` in its defaults. Then remove the other pins, or they miss the next upgrade.
+    `--finish` removes a pin only if the environment would then use the default chart that you are upgrading. A pin for
+    an environment on another cluster is kept, with a note. The finding is a warning if another pin would take effect
+    instead, or if the environment's request was not read. The finding is an error if the environment's cluster is
+    unknown.
+  fix: >-
+    Finish the upgrade on each cluster, and set `clusterName` in each cluster's defaults. Then remove the remaining
+    pins, because pinned environments miss the next upgrade.
   example: |-
     kubectl apl chart list --pinned
 
@@ -95,9 +113,11 @@ rules:
   class: futile
   meaning: the new chart cannot be applied as it is
   cause: >-
-    It drops or changes a stored version of a CRD, or the API server would refuse one of its objects (error).
-    Or it changes a field that the API server keeps immutable (warning).
-  fix: Correct the values or the chart, migrate the stored resources, or replace the object once Argo CD has the commit.
+    The finding is an error if the new chart drops or changes a stored version of a CRD, or if the API server would
+    reject one of the chart's objects. The finding is a warning if the new chart changes an immutable field.
+  fix: >-
+    Correct the values or the chart, migrate the stored resources, or replace the object after Argo CD has fetched the
+    commit.
   example: |-
     kubectl apl chart upgrade --to v1.1.0 --dry-run -o wide
 
@@ -108,7 +128,9 @@ rules:
   cause: >-
     An Application that the new ApplicationSet does not generate under the same name would be left without an owner. Only list, git,
     matrix and merge generators can be checked.
-  fix: Correct the new ApplicationSet. For another generator, compare the names yourself and do the two steps by hand.
+  fix: >-
+    Correct the new ApplicationSet. For another generator, compare the names yourself and run the commands in the
+    example by hand.
   example: |-
     argocd appset generate new.yaml
     kubectl delete applicationset old -n argocd --cascade=orphan
@@ -119,9 +141,10 @@ rules:
   class: harm, notice
   meaning: the new ApplicationSet changes an Application
   cause: >-
-    It rewrites each Application from its own template. Another destination or release name would create the workloads again,
-    and is an error. Any other change is a warning, and is synced as usual. Where it changes objects, `adopt` lists them and asks.
-  fix: Correct the new ApplicationSet, or confirm the changes; without a terminal, by `--yes`.
+    The new ApplicationSet rewrites each Application from its own template. A different destination or release name is
+    an error, because the workloads would be created again. Any other change is a warning, and is synced as usual. If
+    objects would change, `adopt` lists them and prompts for confirmation.
+  fix: Correct the new ApplicationSet, or confirm the changes. Without a terminal, confirm with `--yes`.
   example: |-
     kubectl get applicationset old new -n argocd -o yaml
 
@@ -130,8 +153,8 @@ rules:
   class: futile, notice
   meaning: an AppProject of the new ApplicationSet is missing
   cause: >-
-    The ApplicationSet controller skips an Application whose project does not exist, so it would be left without an owner.
-    It is a warning if you may not list AppProjects.
+    The ApplicationSet controller skips an Application whose project does not exist, so it would be left without an
+    owner. The finding is a warning if you are not allowed to list AppProjects.
   fix: Create the AppProject first, or correct the new ApplicationSet.
   example: |-
     kubectl get appprojects -n argocd
@@ -141,9 +164,11 @@ rules:
   class: harm
   meaning: an Application's objects were not compared
   cause: >-
-    The new ApplicationSet changes its sources, and one side cannot be fetched or rendered, renders no object, or has a changed source that
-    is neither a Helm chart nor a folder of manifests. Its objects may change, so `adopt` asks.
-  fix: Correct the source or your access to it. Or compare the objects yourself, and confirm.
+    The new ApplicationSet changes the Application's sources, and the old and new objects could not be compared. Either
+    the old or the new source cannot be fetched or rendered, or renders no objects. A changed source also cannot be
+    compared if it is neither a Helm chart nor a folder of manifests. The objects may change, so `adopt` prompts for
+    confirmation.
+  fix: Correct the source or your access to it. Alternatively, compare the objects yourself, and confirm.
   example: |-
     kubectl apl chart adopt old new.yaml --yes
 
@@ -151,7 +176,9 @@ rules:
   severity: warning
   class: harm
   meaning: the new ApplicationSet changes objects
-  cause: An Application renders other objects from the new template. Argo CD syncs them as soon as the Application is adopted.
+  cause: >-
+    An Application renders different objects with the new template. Argo CD syncs them as soon as the Application is
+    adopted.
   fix: Give the new ApplicationSet the same values, or read the listed changes and confirm.
   example: |-
     kubectl apl chart adopt old new.yaml --yes
@@ -161,9 +188,9 @@ rules:
   class: harm
   meaning: the new ApplicationSet turns pruning on
   cause: >-
-    The Application has not pruned by itself so far. Its next sync deletes each object that it once deployed and no longer renders,
-    also one that holds data.
-  fix: See what would go with `argocd app diff APP`. Then confirm, or leave `prune` out of the new template.
+    Automatic pruning was disabled for the Application until now. The next sync deletes every object that the
+    Application once deployed and no longer renders, including objects that hold data.
+  fix: Run `argocd app diff APP` to see what would be deleted. Then confirm, or leave `prune` out of the new template.
   example: |-
     syncPolicy:
       automated: {prune: true}
@@ -171,11 +198,14 @@ rules:
 - id: adopt-value-file
   severity: error, warning
   class: harm, notice
-  meaning: the new ApplicationSet drops a value file
+  meaning: the new ApplicationSet drops a values file
   cause: >-
-    What the file sets, such as the image, would fall back to the chart's default, and later edits to it would do nothing.
-    It is a warning where the file is optional and does not exist, or with `--accept-unread-values`. `--yes` does not accept it.
-  fix: Add the file to the new ApplicationSet's `valueFiles`, or move its values to a file that is read and accept the rest.
+    The values in the file, such as the image, would fall back to the chart's defaults, and later edits to the file
+    would have no effect. The finding is a warning if the file is optional and does not exist, or if you pass
+    `--accept-unread-values`. `--yes` does not override this error.
+  fix: >-
+    Add the file to the new ApplicationSet's `valueFiles`. Alternatively, move its values to a file that the new
+    ApplicationSet reads, and pass `--accept-unread-values`.
   example: |-
     kubectl apl chart adopt old new.yaml --accept-unread-values
 
@@ -184,8 +214,11 @@ rules:
   class: harm, notice
   meaning: something else owns an ApplicationSet or its app
   cause: >-
-    A parent Application that prunes the old ApplicationSet deletes its Applications and their workloads, and one that heals it creates it
-    again. An Application of a third ApplicationSet is left alone.
-  fix: Turn off the parent's auto-sync, adopt, remove the old ApplicationSet from the parent's source, and turn auto-sync on again.
+    If a parent Application prunes the old ApplicationSet, the generated Applications and their workloads are deleted
+    too. If the parent has self-heal enabled, it recreates the old ApplicationSet. An Application that belongs to a
+    third ApplicationSet is not changed.
+  fix: >-
+    Turn off the parent's auto-sync, run `chart adopt`, remove the old ApplicationSet from the parent's source, and turn
+    auto-sync on again.
   example: |-
     argocd app set parent --sync-policy none

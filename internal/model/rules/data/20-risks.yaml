@@ -5,11 +5,11 @@ rules:
   class: harm
   meaning: the change deletes data
   cause: >-
-    The sync deletes an object that holds data, such as a claim or a database cluster, or creates it again.
-    `reconcile`, `collect` and the controller report this as an error.
+    The sync deletes or recreates an object that holds data, such as a PVC or a database cluster. `reconcile`, `collect`
+    and the controller report this as an error.
   fix: >-
-    Keep the object, or back up its data. Then confirm, or name the object in `--accept-data-loss`. A pull request needs an entry
-    in `preview.dataLoss` that names it.
+    Keep the object, or back up its data. Then confirm, or pass the object to `--accept-data-loss`. In a pull request,
+    add an entry for the object to `preview.dataLoss` in `.apl.yaml`.
   example: |-
     kubectl apl values wiki --set persistence.enabled=false --write \
       --accept-data-loss=docs/persistentvolumeclaim/wiki
@@ -17,13 +17,13 @@ rules:
 - id: older-database
   severity: warning
   class: harm
-  meaning: a database goes back to an older version
+  meaning: a database is downgraded to an older version
   cause: >-
     A database cannot open the data of a newer version. Which part of the version matters depends on the engine.
     Once the upgrade has run, the older server does not start, or its operator refuses the change.
   fix: >-
-    Keep the newer version, and restore a backup into a new database if you need the older one. If the newer version has never
-    started, going back is the repair, so confirm it.
+    Keep the newer version, and restore a backup into a new database if you need the older one. If the newer version
+    never started, the downgrade is the correct fix, so confirm the change.
   example: |-
     image: postgres:17  # was postgres:18
 
@@ -32,10 +32,11 @@ rules:
   class: harm
   meaning: a database gets a version that cannot open its data
   cause: >-
-    PostgreSQL does not start on the data of another major version, and the container keeps its volume and its data directory.
+    PostgreSQL does not start on the data of another major version. The change upgrades PostgreSQL, but keeps the same
+    volume and data directory.
   fix: >-
-    Start the new version on a new volume, and restore a dump. Or add an init container that runs `pg_upgrade`. If you have upgraded the
-    data in another way, confirm the change.
+    Start the new version on a new volume, and restore a dump. Alternatively, add an init container that runs
+    `pg_upgrade`. If you have upgraded the data in another way, confirm the change.
   example: |-
     image: postgres:18  # was postgres:17
 
@@ -44,10 +45,9 @@ rules:
   class: futile
   meaning: the sync can fail
   cause: >-
-    The API server or Argo CD refuses an object. An edit reports a refusal that is certain as an error, under `values-refused`.
-    It asks about one that depends on the cluster.
-  fix: >-
-    Correct the field that the report names.
+    The API server or Argo CD rejects an object. If the rejection is certain, commands that edit an app report the error
+    `values-refused` instead. If the rejection depends on the cluster, these commands prompt for confirmation.
+  fix: Correct the field shown in the report.
   example: |-
     replicas: many
 
@@ -57,8 +57,7 @@ rules:
   meaning: an immutable field changes, so the sync can fail
   cause: >-
     The API server refuses to update the field, so the object has to be created again.
-  fix: >-
-    Keep the old value. Or pass `--allow-immutable` to the edit, and follow the steps that it prints.
+  fix: Keep the old value. Alternatively, pass `--allow-immutable` to the edit, and follow the steps that it prints.
   example: |-
     kubectl apl values wiki --set persistence.storageClass=fast --write --allow-immutable
 
@@ -67,11 +66,14 @@ rules:
   class: futile
   meaning: an object refers to one that will be missing
   cause: >-
-    The change removes or renames a Secret, a key, a Service, a port or a variable that is still in use. Or a Service selects no pods any more.
-    Or a pod gets a reference to a key that the ConfigMap or the Secret in git lacks. Or a readiness or startup probe names a port that
-    its container lacks.
-    Or the pods of a hook or of an early wave need an object that their own sync creates later, or a variable comes to stand before
-    one that it refers to.
+    The change removes or renames a Secret, a key, a Service, a port or an environment variable that is still in use.
+    The rule also covers the following cases.
+
+
+    A Service no longer selects any pods. A pod refers to a key that is missing from the ConfigMap or Secret in git. A
+    readiness or startup probe refers to a port that its container does not have. The pods of a hook or an early sync
+    wave need an object that is created later in the same sync. An environment variable is now listed before a variable
+    that it refers to.
   fix: >-
     Change the reference too, or keep the object.
   example: |-
@@ -81,8 +83,7 @@ rules:
   severity: warning
   class: futile
   meaning: the namespace forbids the new pods
-  cause: >-
-    The sync succeeds, but the Pod Security level of the namespace admits no new pod of the workload.
+  cause: The sync succeeds, but the Pod Security level of the namespace rejects the workload's new pods.
   fix: >-
     Change the pod, or the label `pod-security.kubernetes.io/enforce` of the namespace.
   example: |-
@@ -93,8 +94,8 @@ rules:
   class: futile
   meaning: a LimitRange refuses the new pods
   cause: >-
-    The sync succeeds, but a LimitRange in git admits no new pod of the workload. An amount is outside its bounds, or a request
-    is above its default limit.
+    The sync succeeds, but a LimitRange in git rejects the workload's new pods. A request or limit is outside the
+    allowed range, or a request exceeds the LimitRange's default limit.
   fix: >-
     Change the resources of the container, or the LimitRange.
   example: |-
@@ -104,8 +105,7 @@ rules:
   severity: warning
   class: harm
   meaning: two apps overwrite each other's object
-  cause: >-
-    The change makes an app apply an object that another app of the same Argo CD applies with other content.
+  cause: After the change, two apps in the same Argo CD instance apply the same object with different content.
   fix: >-
     Keep the object in one app, or give it another name or namespace.
   example: |-
@@ -116,8 +116,8 @@ rules:
   class: harm
   meaning: a CRD change breaks its stored resources
   cause: >-
-    A CustomResourceDefinition loses a served version, or changes its storage version or its scope. A version that was marked
-    as deprecated, and was not the storage version, may go.
+    A CustomResourceDefinition loses a served version, or changes its storage version or its scope. Removing a
+    deprecated version is allowed, unless it was the storage version.
   fix: >-
     Migrate the stored resources first.
   example: |-
@@ -127,10 +127,8 @@ rules:
   severity: warning
   class: harm
   meaning: a DaemonSet leaves nodes
-  cause: >-
-    A new node selector or affinity takes the pods of a DaemonSet off some nodes for good.
-  fix: >-
-    Check that those nodes do not need it, and confirm.
+  cause: A new node selector or affinity permanently removes the DaemonSet's pods from some nodes.
+  fix: Check that those nodes do not need the DaemonSet, and confirm the change.
   example: |-
     nodeSelector: {pool: infra}
 
@@ -138,10 +136,8 @@ rules:
   severity: warning
   class: notice
   meaning: the sync deletes an object
-  cause: >-
-    The app no longer renders an object that holds no data.
-  fix: >-
-    Nothing, if the object is meant to go.
+  cause: The app no longer renders the object, so the sync deletes it. The object holds no data.
+  fix: If you intend to delete the object, no action is needed.
   example: |-
     ingress: {enabled: false}
 
@@ -151,8 +147,7 @@ rules:
   meaning: a workload restarts
   cause: >-
     The pod template of a workload changes, so its pods are replaced.
-  fix: >-
-    Push at a time at which the workload may restart.
+  fix: Push the change at a time when a restart of the workload is acceptable.
   example: |-
     resources: {limits: {memory: 2Gi}}
 
@@ -162,7 +157,6 @@ rules:
   meaning: a container gets another image
   cause: >-
     The change gives a container another image, tag or digest.
-  fix: >-
-    Nothing, if the image is meant.
+  fix: If you intend to change the image, no action is needed.
   example: |-
     image: shop:1.5.0
