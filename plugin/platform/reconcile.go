@@ -40,8 +40,9 @@ func NewCmdReconcile(streams cli.Streams, env cli.Env, connection *cli.Connectio
 	f := o.Define(o.run, &cobra.Command{
 		Use:   "reconcile [--check | --push [--wait] | --restore]",
 		Short: "Update managed values and chart versions in git",
-		Long: `Commits what apl-operator has computed since, and updates followed overrides.
-Exits 1 if an app is blocked, while the others go on, or --check finds a change.`,
+		Long: `Commits the latest values from apl-operator, and updates the overrides that
+follow the platform. Exits 1 if an app is blocked, or if --check finds a change.
+A blocked app does not stop the other apps from being updated.`,
 		Example: `  # After a change in the console, or an upgrade
   kubectl apl reconcile --repo values --push --wait
 
@@ -51,16 +52,16 @@ Exits 1 if an app is blocked, while the others go on, or --check finds a change.
 	})
 	f.LiveFiles(&o.filenames)
 	f.Accept(&o.accept, "accept-new", "add files for newly enabled apps", cli.RegistryApps(&o.platform.Releases, false))
-	f.StringSliceVar(&o.secrets, "accept-secrets", nil, "commit changed secrets at the excepted places of APP,APP")
+	f.StringSliceVar(&o.secrets, "accept-secrets", nil, "commit changed secrets of APP,APP at paths that have an exception in .apl.yaml")
 	f.Complete("accept-secrets", cli.CompleteApps(cli.RepoApps(&o.Repo.Dir)).List)
 	f.AcceptRisks(&o.risks, "update")
 	f.StringVar(&o.options.Version, "revision", "", "with helmfile's values, the platform version (default: from "+layout.SettingsFile+")")
 	f.StringVar(&o.options.ChartsURL, "charts-repo-url", "", "git URL of the platform's charts (default: the one in use)")
 	f.BoolVar(&o.artifacts, "artifacts", false, "also add -artifacts releases that are not in git yet")
-	f.BoolVar(&o.skipArtifacts, "skip-artifacts", false, "leave the objects of -artifacts releases alone")
+	f.BoolVar(&o.skipArtifacts, "skip-artifacts", false, "do not update the objects of -artifacts releases")
 	f.BoolVar(&o.objects.Options.Prune, "prune", true, "remove the files of objects that are no longer rendered")
 	f.BoolVar(&o.check, "check", false, "write nothing, and exit 1 if anything would change")
-	f.BoolVar(&o.restore, "restore", false, "with helmfile, prepare for a new cluster and --values-repo-url")
+	f.BoolVar(&o.restore, "restore", false, "with helmfile, prepare for a new cluster that reads --values-repo-url")
 	f.BoolVar(&o.options.KeepGoing, "keep-going", false, "update the apps that are not blocked (the default)")
 	f.ValuesRepo(&o.options.ValuesURL, &o.options.ValuesRevision)
 	o.platform.Add(f)
