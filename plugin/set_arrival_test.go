@@ -120,7 +120,7 @@ func TestFirstLineOfAnEdit(t *testing.T) {
 			skippedCluster("in-cluster", "https://kubernetes.default.svc"), replicas, "^Warning: this change starts no sync.*from the Secret own", "sync-not-started",
 		},
 		"another one":       {skippedCluster("edge", "https://edge.example.test"), replicas, quiet, ""},
-		"a partition":       {partitioned("2"), "set image statefulset/db main=db:2", "^Warning: running pods.*partition: 2, so its pods stay", "rollout-held"},
+		"a partition":       {partitioned("2"), "set image statefulset/db main=db:2", "^Warning: running pods.*partition: 2, so its pods are not updated", "rollout-held"},
 		"one of some pods":  {partitioned("3"), "set image statefulset/db main=db:2", "^Warning: running pods.*does not reach 2 pods", "rollout-held"},
 		"an assumed app":    {files{"apps/shop.yaml": ""}, replicas, "^Warning: no known Application.*status$", ""},
 		"a skipped app":     {annotated(plain, "argocd.argoproj.io/skip-reconcile: 'true'"), replicas, "^Warning: this change starts no sync.*skips the app", "sync-not-started"},
@@ -140,7 +140,7 @@ func TestFirstLineOfAnEdit(t *testing.T) {
 		},
 		"that of two workloads": {
 			files{more: settings + "---\n" + shopDeployment("other", "image: a\nenvFrom: [configMapRef: {name: settings}]")},
-			"set env deployment/web LEVEL=debug", `^OK.*configmap/settings, which others read too.*\+ env`, "",
+			"set env deployment/web LEVEL=debug", `^OK.*configmap/settings, which other workloads also read.*\+ env`, "",
 		},
 		"a key that two workloads share": {files{more: sharedKey}, "set env deployment/web LEVEL=debug", `^OK.*\+ env`, ""},
 		"a shared key, and none for env": {
@@ -184,7 +184,7 @@ func TestAppOnAnotherBranch(t *testing.T) {
 	r := shopRepo(t, "image: web", "replicas: 2", map[string]string{"apps/shop.yaml": onProd})
 	git := gittest.Repo{Dir: r.dir}
 	git.Git(t, "branch", "prod")
-	r.expect(t, "why deployment/web replicas", 0, "shop follows the branch prod, and main is checked out")
+	r.expect(t, "why deployment/web replicas", 0, "shop tracks the branch prod, but main is checked out")
 	r.expect(t, "set replicas deployment/web 2", 0, "^Warning: the app tracks another branch.*git switch prod")
 	git.Git(t, "switch", "-q", "prod")
 	r.expect(t, "set replicas deployment/web 3", 0, "^OK")
