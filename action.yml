@@ -15,7 +15,7 @@ inputs:
     description: Flags for both validate and diff, such as --fetch for a chart from a new host. They are split at white space; quotes have no meaning.
     default: ""
   validate-args:
-    description: Arguments for validate only, such as --skip-charts.
+    description: Arguments for validate only, such as --skip-charts. Unless validate-fail-on is set too, existing errors then fail the job.
     default: ""
   validate-fail-on:
     description: Which findings of validate fail the job. It takes error, warning or never, and is error by default. Outside a values repo, only those that the change adds count.

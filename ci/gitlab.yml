@@ -29,7 +29,7 @@ spec:
       type: string
       default: ""
     validate-args:
-      description: Arguments for validate only, such as --skip-charts.
+      description: Arguments for validate only, such as --skip-charts. Unless validate-fail-on is set too, existing errors then fail the job.
       type: string
       default: ""
     validate-fail-on:

@@ -61,7 +61,7 @@ func outputs() []output {
 		{Commands: "`migrate --artifacts`", Kind: "HandoverPlan", goType: "internal/move/handover.Plan"},
 		{Commands: "`artifacts`", Kind: "ArtifactsPlan", goType: "internal/move/publish.Plan"},
 		{Commands: "`settings migrate`", Kind: "SettingsPlan", goType: "internal/valuesrepo/settings.Plan"},
-		{Commands: "`reconcile`", Kind: "ReconcilePlan", goType: "internal/move/reconcile.Plan"},
+		{Commands: "`reconcile`", Kind: "ReconcilePlan", goType: "internal/edit/reconcileeffect.Result"},
 		{Commands: "`remove`", Kind: "RemovePlan", goType: "internal/move/remove.Plan"},
 		{Commands: "`rollback`", Kind: "RollbackPlan", goType: "internal/edit/rollbackeffect.Result"},
 		{Commands: "`rollback --list`", Kind: "BackupList", goType: "plugin/platform.backupList"},

@@ -15,10 +15,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 )
 
-// Result is the plan of reconcile, with what its commit would do to the rendered objects.
+// Result describes the files that `reconcile` changes, and what its commit would do to the rendered objects.
 type Result struct {
 	*reconcile.Plan
-	// Effect is the report that diff --base would print for the commit. It is present only in a dry run that has the charts.
+	// Effect is the report that `diff --base` would print for the commit. It is present only with `--dry-run`, if the charts are available.
 	Effect *result.Report `json:"effect,omitempty"`
 }
 
