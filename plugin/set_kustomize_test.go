@@ -298,8 +298,8 @@ func TestWhyTakesTheNameOfAVariable(t *testing.T) {
 		"LEVEL":                       `comes from base/web.yaml:16\.`,
 		"log.format":                  `comes from base/web.yaml:24\.`,
 		"POD":                         `base/web.yaml:26`,
-		"ZONE":                        `prod/kustomization.yaml:5.*takes ZONE from configmap/site`,
-		"SITE_REGION":                 `prod/kustomization.yaml:5.*takes SITE_REGION from configmap/site`,
+		"ZONE":                        `prod/kustomization.yaml:5.*reads ZONE from configmap/site`,
+		"SITE_REGION":                 `prod/kustomization.yaml:5.*reads SITE_REGION from configmap/site`,
 		"env[name=SITE_REGION].value": `prod/kustomization.yaml:5`,
 	} {
 		r.expect(t, "why deployment/web "+field, plugin.ExitDone, want)

@@ -172,7 +172,7 @@ func TestPromote(t *testing.T) {
 		},
 		"a source that does not render": {files: overlays(twoShops, "namePrefx: a", ""), code: 2, want: "^error: --from: staging: .*namePrefx"},
 		"an unknown source":             {files: plain(twoShops, twoShops), args: "--from stagign --app prod", code: 2, want: `--from: no app is named "stagign".*staging`},
-		"several sources":               {files: plain(twoShops, twoShops), args: "--from * --app prod", code: 2, want: "fits 3 apps"},
+		"several sources":               {files: plain(twoShops, twoShops), args: "--from * --app prod", code: 2, want: "matches 3 apps"},
 		"the source as the target":      {files: plain(twoShops, twoShops), args: "--from prod --app prod", code: 2, want: "prod is both the source and the target"},
 		"no target":                     {files: plain(twoShops, twoShops), args: "--from staging --all", code: 2, want: "--from needs a target"},
 		"a typed image":                 {files: plain(twoShops, twoShops), args: "prod main=shop:2 --from staging", code: 2, want: "--from cannot be used with CONTAINER=IMAGE"},
