@@ -18,7 +18,7 @@ func TestKustomizeErrorsQuoteNoValue(t *testing.T) {
 		"web/text.yaml":              "sesame",
 		"web/flat.yaml":              "{apiVersion: apps/v1, kind: Deployment, metadata: {name: d}, spec: {template: sesame}}",
 		"web/bad.env":                "sesame\xff",
-		"web/twice.env":              "sesame\nsesame\n",
+		"web/twice.env":              strings.Repeat("sesame\n", 2),
 		"flat/kustomization.yaml":    "{resources: [../web/flat.yaml], commonLabels: {a: b}}",
 		"parts/z/kustomization.yaml": "{kind: Component, secretGenerator: [{name: s, envs: [../../web/bad.env]}]}",
 	}
