@@ -52,7 +52,7 @@ func (w WorkTree) CheckCommitted(files []string) error {
 	if len(files) == 0 {
 		return nil
 	}
-	return fmt.Errorf("a push would leave out the uncommitted changes of %s, on which the result depends; commit or stash them first",
+	return fmt.Errorf("the result depends on uncommitted changes in %s, which would not be pushed; commit or stash them first",
 		phrase.List(files, 3))
 }
 

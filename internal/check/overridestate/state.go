@@ -161,7 +161,7 @@ func (j *judge) state(ctx context.Context, leaf values.Leaf) Override {
 	}
 	if file := rawvalues.FileOf(j.raw, key); file != "" && same(managed, leaf.Value) {
 		const next = "to remove it, first remove the raw value in the console"
-		return j.unlessChartIsMissing(Override{State: OK, Why: "it is a copy of the console's raw value in " + file, Next: next})
+		return j.unlessChartIsMissing(Override{State: OK, Why: "the override was copied from the web console's raw value in " + file, Next: next})
 	}
 	if redundant, isRedundant := j.redundant(leaf); isRedundant && !isKept {
 		return redundant
@@ -277,7 +277,7 @@ func (j *judge) followed(ctx context.Context, leaf values.Leaf) Override {
 func (j *judge) stale(leaf values.Leaf, who string, before, after any) Override {
 	shown := j.shownKey(leaf)
 	o := Override{State: Stale, Severity: finding.Info, Next: j.command("--keep", shown) + ", or --unset"}
-	o.Why = "the override keeps this change from taking effect: " + who + " " + j.describeChanges(leaf, before, after)
+	o.Why = "the override blocks an upstream change: " + who + " " + j.describeChanges(leaf, before, after)
 	if IsMergeable(leaf.Value) {
 		o.Severity = finding.Warning
 		o.Next = j.command("--follow", shown) + ", or --keep to keep your value as it is"

@@ -121,5 +121,5 @@ func dropIfOtherEffect(ctx context.Context, repo *gitrepo.Repo, written move.Wri
 	}
 	written.Status = move.Failed
 	written.Commit = ""
-	return written, fmt.Errorf("%w, so it was dropped and not pushed; the clone has those commits now, so run the same command again", cause)
+	return written, fmt.Errorf("%w, so your commit was dropped and not pushed; your clone is now up to date, so run the same command again", cause)
 }

@@ -158,7 +158,7 @@ func (e *EditResult) refuseReturningSecret(ctx context.Context, clone *gitrepo.R
 	e.add([]finding.Finding{{
 		Rule: check.RuleSecret, Severity: finding.Error, App: e.App,
 		Message: fmt.Sprintf("the revert would commit a secret in plaintext again, at %s (%s)", leak.Place, leak.Rule),
-		Next:    "revert the other changes by hand, or accept that value under secrets in .apl.yaml",
+		Next:    "revert the other changes by hand, or add an exception for the value under secrets in .apl.yaml",
 	}})
 	return nil
 }

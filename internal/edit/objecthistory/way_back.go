@@ -30,7 +30,7 @@ func (t transition) whyNotLast(ctx context.Context, request Request, w *walker, 
 		return behind.Upstream + " has newer commits of the app's files", nil
 	}
 	if request.Clone.MergesOwnBranch(ctx, t.step) {
-		return "it only merges the branch into itself, so an earlier commit may be the latest change", nil
+		return "it only merges two copies of the same branch, so the change to revert may be in an earlier commit", nil
 	}
 	if _, err := t.earlier.objects(ctx); err != nil && !graph.IsSkipped(err) {
 		return "the app did not render before it", nil

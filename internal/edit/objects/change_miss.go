@@ -41,7 +41,7 @@ func (a *appChange) describeMiss(w wantedObject, miss keysearch.Miss) appedit.Mi
 	case miss.Place.IsConstant:
 		missed.Reason = isConstant + miss.Place.String()
 	default:
-		missed.Reason = "no key was found; " + a.describePlace(miss.Place)
+		missed.Reason = "no key was found that sets this field; " + a.describePlace(miss.Place)
 		missed.Next = a.searchCommand(miss.Field)
 	}
 	return missed

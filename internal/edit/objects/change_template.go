@@ -140,7 +140,7 @@ func (a *appChange) editedTemplate(ctx context.Context, text []byte) (templateTr
 func (a *appChange) withImage(ctx context.Context, current templateTrial, w wantedObject, c treediff.Change) (_ templateTrial, reason string) {
 	switch file := a.templateOf(w.Object.ID, c.Path); {
 	case file == "":
-		return current, "a template is edited only for a hard-coded image; change this field without --file"
+		return current, "--file can edit a template only to change a hard-coded image; change this field without --file"
 	case file != a.repo.File:
 		return current, file + " has this image, but --file names another file"
 	}

@@ -106,7 +106,7 @@ func checkRetags(retags []workload.Retag, targets []Target, missed []appedit.Mis
 		if name := retag.Image.Repository(); !slices.Contains(names, name) {
 			hint = cmp.Or(finding.Prose(phrase.Suggest(name, group.Once(names))), hint)
 		}
-		return finding.Errorf("no container of the targets runs %s%s", retag.Image, hint)
+		return finding.Errorf("no container in the selected workloads runs %s%s", retag.Image, hint)
 	}
 	return nil
 }

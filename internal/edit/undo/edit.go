@@ -65,7 +65,7 @@ func (e editor) checkUnfinished(ctx context.Context) error {
 	if err != nil || why == "" {
 		return err
 	}
-	const format = "commit %.10s of an earlier run was not pushed, because %s; revert it with %s, or publish it with %s"
+	const format = "commit %.10s from an earlier run was not pushed, because %s; revert the unpushed commit with %s, or push it with %s"
 	back := finding.Git(e.dir, "revert", fmt.Sprintf("%.10s", e.DoneBy))
 	return objecthistory.NotLastError{Cause: finding.Errorf(format, e.DoneBy, why, back, e.Retry.With("--push"))}
 }

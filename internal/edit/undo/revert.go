@@ -242,7 +242,7 @@ func (e editor) search(ctx context.Context, revert appedit.Revert, outcomes []ob
 	}
 	staying := group.Where(shared, func(file string) bool { return !e.Writes(file) })
 	if len(staying) > 0 && e.repo.File == "" {
-		e.caution("The commit's changes stay in " + phrase.List(staying, few) + ", because other apps use them.")
+		e.caution("The commit's changes to " + phrase.List(staying, few) + " are not reverted, because other apps use them.")
 	}
 	return nil
 }

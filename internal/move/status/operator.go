@@ -122,7 +122,7 @@ func (r *reporter) disabled(id app.ID, e evidence) reason {
 	case on || !known:
 		return reason{}
 	case e.file && e.operator:
-		return r.cloneBehind(why + ", but its Application file is still in git: apl-operator deletes the app with its data, " +
+		return r.cloneBehind(why + ", but its Application file is still in git, so apl-operator deletes the app with its data, " +
 			"and the root app creates it again")
 	case e.file:
 		return r.cloneBehind(why + ", but its Application file is still in git")

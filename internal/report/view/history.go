@@ -28,7 +28,7 @@ func (v View) History(h *valuehistory.Report, since string) *report.Report {
 	r := &report.Report{Summary: behindUpstream(h.Behind), Next: stepToPull(h.Behind)}
 	r.Verdict = fmt.Sprintf("%s: %s, newest first.", subject, finding.Count(len(h.Entries), "commit"))
 	if len(h.Entries) == 0 {
-		r.Verdict = subject + ": no commit sets it" + inTheLast(since) + "."
+		r.Verdict = "No commit changes " + subject + inTheLast(since) + "."
 		r.Outcome = "The chart's own defaults are not in the history."
 	}
 	for _, entry := range h.Entries {
@@ -46,7 +46,7 @@ func precedingChange(preceding *gitlog.Preceding) (g report.Group) {
 	if preceding == nil {
 		return g
 	}
-	const format = "The change before that time is %.10s, committed at %s. It may have been pushed later, because git does not record push times."
+	const format = "The last change before the --since period is %.10s, committed at %s. It may have been pushed later, because git does not record push times."
 	g.Line(format, preceding.ID, preceding.Arrived.Local().Format(minuteLayout))
 	return g
 }

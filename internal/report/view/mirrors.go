@@ -21,7 +21,7 @@ func stayingImages(c *appedit.ObjectChange) int {
 
 // mirrorWarnings lists each moved image whose tag no longer follows its chart, and the names that may be images too.
 func mirrorWarnings(c *appedit.ObjectChange) []report.Group {
-	pinned := report.Group{Title: "THE TAG IS PINNED: one key holds the whole image, so an update no longer changes it"}
+	pinned := report.Group{Title: "THE TAG IS PINNED: one key sets both the image name and the tag, so updates no longer change the tag"}
 	for _, image := range c.Moved {
 		if image.PinnedBy != "" {
 			pinned.Row(image.App, image.PinnedBy, image.To)

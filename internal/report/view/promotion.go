@@ -22,7 +22,7 @@ func downgradesOf(p appedit.Promotion) []appedit.PromotedImage {
 // promotionWarning returns a phrase for the first line if a promotion may not be what was meant, or else "".
 func promotionWarning(p appedit.Promotion) string {
 	if downgrades := len(downgradesOf(p)); downgrades > 0 {
-		return "this takes " + finding.Count(downgrades, "container") + " back to an older version"
+		return "this downgrades " + finding.Count(downgrades, "container") + " to an older version"
 	}
 	return ""
 }
@@ -43,7 +43,7 @@ func promotionGroups(p appedit.Promotion) []report.Group {
 		unpaired.Row(name.App, name.Object, name.Container)
 	}
 	elsewhere := group.Where(p.Images, func(image appedit.PromotedImage) bool { return image.OtherRepository })
-	kept := report.Group{Title: "THE REGISTRY AND PATH STAY: nothing checks that these images exist"}
+	kept := report.Group{Title: "THE REGISTRY AND PATH STAY THE SAME: check that these images exist"}
 	for _, same := range group.By(elsewhere, func(image appedit.PromotedImage) string { return image.After }) {
 		kept.Row(same[0].After, p.From+" has "+same[0].Source)
 	}

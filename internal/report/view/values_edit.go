@@ -226,10 +226,10 @@ func (v View) newVersions(edits *appedit.Edits) []string {
 func (v View) choices(c *appedit.ChoicesChange) (lines []string) {
 	hasOnlyRemovedKeys := c.Followed == nil && c.Removed != nil
 	if !hasOnlyRemovedKeys {
-		lines = append(lines, "Follows the platform: "+cmp.Or(v.list(c.Followed), "no key")+" ("+c.File+").")
+		lines = append(lines, "Overrides that follow platform updates: "+cmp.Or(v.list(c.Followed), "none")+" ("+c.File+").")
 	}
 	if c.Removed != nil {
-		lines = append(lines, "Left out of the managed file: "+v.list(c.Removed)+" ("+c.File+").")
+		lines = append(lines, "Keys removed from the managed values: "+v.list(c.Removed)+" ("+c.File+").")
 	}
 	return lines
 }

@@ -46,7 +46,7 @@ func (v View) refusal(edits *appedit.Edits, errors []finding.Finding) string {
 	}
 	switch {
 	case refusing != nil && len(errors) == 0: // Only the lack of a place refuses an edit without an error.
-		return "no file that is specific to " + v.list(refusing) + " can be edited for this change"
+		return "this change cannot be made in a file that is specific to " + v.list(refusing)
 	case refusing != nil:
 		counted := "the edit of " + v.list(refusing) + " has " + finding.Count(len(errors), "error")
 		return phrase.Join(": ", counted, phrase.Cut(errors[0].Path, maxInHeading), Cause(errors[0]))

@@ -27,7 +27,7 @@ func (v View) Containers(list *objects.ContainerList) *report.Report {
 	r := newReport(verdict+".", nil, v.ContainerTable(list))
 	if assumed := group.Where(list.Items, func(c objects.ListedContainer) bool { return c.Assumed }); len(assumed) > 0 {
 		names := report.Distinct(assumed, func(c objects.ListedContainer) string { return c.App })
-		r.Outcome = "The workloads of " + v.list(names) + " are assumed, because their Applications are not in git."
+		r.Outcome = "No Application in git deploys " + v.list(names) + ", so the listed workloads may differ from the cluster."
 	}
 	CountLeftOut(r, len(list.LeftOut))
 	return r
