@@ -37,7 +37,7 @@ func (r *run) stray(file File) []finding.Finding {
 	}
 	if file.Irregular {
 		return []finding.Finding{{Rule: RuleStray, Severity: finding.Error, File: file.Path,
-			Message: "symlink or special file: not validated, but Argo CD may apply its target",
+			Message: "this symlink or special file is not validated, but Argo CD may apply the file that it points to",
 			Next:    "replace it with a regular file"}}
 	}
 	name := path.Base(file.Path)

@@ -24,7 +24,7 @@ func unreadCluster(apps *graph.Graph, comparisons []*rendered.Comparison) string
 		before := clusterObjects(c.Before.Texts)
 		after := clusterObjects(c.After.Texts)
 		if hasUnread(apps, apps.Base, before, after) || hasUnread(apps, apps.Work, after, before) {
-			return c.Pair.Name() + " changes a cluster whose Secret is not a plain manifest"
+			return "the app " + c.Pair.Name() + " changes a cluster whose Secret is not a plain manifest"
 		}
 	}
 	return ""

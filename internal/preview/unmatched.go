@@ -87,7 +87,7 @@ func describeUnmatched(entry render.UnmatchedEntry) (message, next string) {
 		if len(entry.Images) > 0 {
 			next += ", or use an image name that the bases produce: " + phrase.List(entry.Images, few)
 		}
-		return fmt.Sprintf("the entry %s of images matches no container", entry.Image), next
+		return fmt.Sprintf("the images entry %s matches no container", entry.Image), next
 	}
 	t := entry.Target
 	var fields []string

@@ -67,7 +67,7 @@ func (k *kustomizeSource) firstMistake(message string) *values.Error {
 func (k *kustomizeSource) replicasNamed(name string) (causes []*values.Error) {
 	for _, folder := range k.folders {
 		if line := folder.lineOfEntry("replicas", name); line > 0 {
-			message := fmt.Sprintf("the entry %s of replicas matches no workload, so kustomize build fails; correct its name, or remove it", name)
+			message := fmt.Sprintf("the replicas entry %s matches no workload, so kustomize build fails; correct its name, or remove it", name)
 			causes = append(causes, &values.Error{Name: folder.file.Name, Line: line, Message: message})
 		}
 	}

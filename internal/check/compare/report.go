@@ -177,11 +177,11 @@ func (c *Comparer) app(ctx context.Context, in Input, id app.ID, live []*argocd.
 	var unreadable *values.Error
 	switch {
 	case errors.As(err, &unreadable):
-		return fail("values-parse", err.Error(), "fix it; see "+finding.Command("kubectl apl validate"))
+		return fail("values-parse", err.Error(), "correct the file; for details, run "+finding.Command("kubectl apl validate"))
 	case err != nil:
 		return fail(check.RuleShape, err.Error(), "correct the Application file")
 	case len(live) > 1:
-		return fail("identity-twice", fmt.Sprintf("%d live Applications deploy it: %s and %s",
+		return fail("identity-twice", fmt.Sprintf("%d live Applications deploy this app: %s and %s",
 			len(live), live[0].Name(), live[1].Name()), "keep the one that deploys to this cluster")
 	case len(live) == 0 && a.Application == nil:
 		out.Result = Same // only value files exist; neither side has an Application

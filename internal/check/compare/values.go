@@ -90,7 +90,7 @@ func (r *appReader) checkRepo(repo inventory.App) {
 	if repo.Application != nil {
 		if _, reads := repo.Application.InNewForm(); !reads {
 			r.fail(argocd.RuleValueFiles, repo.Application.File+": the Application must read exactly the app's two value files",
-				"fix it; see "+finding.Command("kubectl apl validate"))
+				"correct the file; for details, run "+finding.Command("kubectl apl validate"))
 		}
 	}
 	for _, file := range []struct {

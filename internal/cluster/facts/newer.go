@@ -17,7 +17,7 @@ import (
 
 // NewerVersions returns a sentence for each of Argo CD and Kubernetes whose version is newer than this program knows.
 func (c Cluster) NewerVersions() (notes []string) {
-	const newer = "%s %s is newer than %s, the latest that this plugin knows, so an unknown field of it is not reported."
+	const newer = "%s %s is newer than %s, the latest version that this plugin knows, so unknown fields in %[1]s objects are not reported."
 	if argoCD := c.ArgoVersion(); argoCD.IsNewerThanReference() {
 		notes = append(notes, fmt.Sprintf(newer, "Argo CD", argoCD, argoversion.Reference))
 	}

@@ -67,7 +67,7 @@ func Run(ctx context.Context, apps *preview.Apps, name, otherName string) (*Comp
 		return nil, fmt.Errorf("--against: %w", err)
 	}
 	if app.Pair == other.Pair {
-		return nil, fmt.Errorf("both names mean %s; name two apps, or add a commit, as in %s@HEAD~1", app.Name(), app.Name())
+		return nil, fmt.Errorf("both names refer to %s; name two apps, or add a commit, as in %s@HEAD~1", app.Name(), app.Name())
 	}
 	if err := cmp.Or(checkBranch(ctx, app, other), checkBranch(ctx, other, app)); err != nil {
 		return nil, err

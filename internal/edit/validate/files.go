@@ -145,7 +145,7 @@ func (v *validator) mistakesIn(file *textFile) (found []finding.Finding) {
 	}
 	invalid, duplicates := file.Mistakes()
 	for _, duplicate := range duplicates[:min(len(duplicates), maxMistakes)] {
-		duplicate.Message += "; only one counts"
+		duplicate.Message += "; only one of the values is used"
 		add(duplicate.Error, check.SeverityOf(values.Warning{LosesValue: duplicate.LosesValue}), "keep only one of them")
 	}
 	if !file.mayBeInvalid {

@@ -116,7 +116,7 @@ func clearedOrSetByCluster(request dryrun.Request, gvk schema.GroupVersionKind) 
 	case kind == "PersistentVolumeClaim" && request.Replace && after["volumeName"] == nil:
 		return []dryrun.Problem{{
 			Type: dryrun.Conditional, At: spec.Key("volumeName"), Condition: "if the PVC is bound", Next: withoutReplace,
-			Message: "a replace clears the PVC's volumeName, which is immutable",
+			Message: "replacing the object clears the PVC's volumeName, which is immutable",
 		}}
 	case kind == "PersistentVolumeClaim" && before["storageClassName"] == nil && after["storageClassName"] != nil:
 		return []dryrun.Problem{{
@@ -126,7 +126,7 @@ func clearedOrSetByCluster(request dryrun.Request, gvk schema.GroupVersionKind) 
 	case kind == "Job.batch" && request.Replace && after["selector"] == nil:
 		return []dryrun.Problem{{
 			Type: dryrun.Immutable, At: spec.Key("selector"), Next: "add Force=true, which recreates the Job",
-			Message: "a replace clears the Job's generated selector, which is immutable",
+			Message: "replacing the object clears the Job's generated selector, which is immutable",
 		}}
 	}
 	return nil

@@ -108,7 +108,7 @@ func (f *Fleet) warnIfNotDeployed(name string) {
 	}
 	at := node{file: &file{fleet: f, doc: &values.Document{Name: name}}}
 	at.warn("the flight chart deploys only tenants/APP/ENV/identity.yaml, not a deeper file or one in a linked folder",
-		"move it there, or out of tenants/: other ApplicationSets can deploy a deeper file")
+		"move the file to that path, or out of tenants/, because other ApplicationSets can deploy a deeper file")
 }
 
 func (f *Fleet) readRequestFolder(folder tenantFolder) {

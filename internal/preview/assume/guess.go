@@ -150,7 +150,7 @@ func (g *guess) assumption() result.Assumption {
 		detail = "the ApplicationSet " + g.set.After.Name + " may generate this app for "
 	}
 	if g.set.After.AssumesClusters() {
-		return result.Assumption{Kind: result.AssumedClusters, Detail: detail + "each of its clusters that is not defined in git", Flag: graph.ClustersFlag}
+		return result.Assumption{Kind: result.AssumedClusters, Detail: detail + "clusters that are not defined in git", Flag: graph.ClustersFlag}
 	}
 	return result.Assumption{Kind: result.AssumedApplication, Detail: detail + "each result of a generator that cannot run here", Flag: "-f with its Applications"}
 }

@@ -227,7 +227,7 @@ func (n *Node) Readers() (readers []*source.Reader) {
 // assumptionsOf returns what was assumed to load a source.
 func assumptionsOf(s *render.Source) (assumptions []result.Assumption) {
 	if s.PluginRuns != "" {
-		assumptions = append(assumptions, result.Assumption{Kind: result.AssumedPlugin, Detail: "the plugin only runs " + s.PluginRuns + ", with its default options"})
+		assumptions = append(assumptions, result.Assumption{Kind: result.AssumedPlugin, Detail: "the config management plugin only runs " + s.PluginRuns + ", with its default options"})
 	}
 	if s.Encrypted != nil {
 		assumptions = append(assumptions, result.Assumption{Kind: result.AssumedEncrypted, Detail: "the encrypted values are replaced by placeholders, since nothing is decrypted"})

@@ -146,7 +146,7 @@ func (x *index) refusedNamespace(ctx context.Context, p *graph.Pair) (problems [
 		if len(invalid.At) > 1 && !invalid.At.HasPrefix(metadataField("name")) {
 			at = append(values.PathOf("spec", "syncPolicy", "managedNamespaceMetadata"), invalid.At[1:]...)
 		}
-		risk := newRisk(syncrisk.Refused, at, "for its Namespace, "+invalid.Message, invalid.Next, p.AwaitedSync())
+		risk := newRisk(syncrisk.Refused, at, "the app's Namespace is invalid: "+invalid.Message, invalid.Next, p.AwaitedSync())
 		problems = append(problems, Problem{Pair: p, Risk: risk, Blocks: "once its Namespace is valid"})
 	}
 	return problems

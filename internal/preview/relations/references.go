@@ -192,10 +192,10 @@ func (x *index) hint(p *graph.Pair, r references.Reference, alike []references.O
 	}
 	if offer := r.Holder(alike); offer != nil {
 		const few = 5
-		return cmp.Or(question(intended(r.Part, offer.Parts)), "it has "+cmp.Or(phrase.List(offer.Parts, few), "none"))
+		return cmp.Or(question(intended(r.Part, offer.Parts)), "available: "+cmp.Or(phrase.List(offer.Parts, few), "none"))
 	}
 	if file := x.unlistedFile(p, r); file != "" {
-		return "no kustomization of the app lists " + file + ", which defines it"
+		return "no kustomization of the app lists " + file + ", which defines the missing object"
 	}
 	var names []string
 	for _, offer := range alike {

@@ -192,7 +192,7 @@ func TestCompareDoubts(t *testing.T) {
 		},
 		"an app whose folder is named after the assumed cluster": {
 			nil, files{"set.yaml": clusterSet("fleet", "{}", "web", "clusters/{{name}}")},
-			outcome{After: "not compared: it does not render for the local cluster, the only known one"},
+			outcome{After: "not compared: it does not render for the local cluster, and no other cluster is known"},
 		},
 		"an app of a set that fails for every cluster": {
 			nil, files{"set.yaml": clusterSet("fleet", "{}", "web", "web")}, outcome{After: missing},

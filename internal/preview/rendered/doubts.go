@@ -64,7 +64,7 @@ func (c *Comparison) doubtClusters() {
 	if neverRendered && p.HasSetAsOwner() && p.Owner.After.KnowsNoSecret() {
 		spec := kubefields.NestedMap(p.After.Tree, "spec")
 		if strings.Contains(phrase.JSON([]any{spec["source"], spec["sources"]}), argocd.InClusterName) {
-			c.After.Failed = graph.ClustersError("it does not render for the local cluster, the only known one")
+			c.After.Failed = graph.ClustersError("it does not render for the local cluster, and no other cluster is known")
 		}
 	}
 }

@@ -85,7 +85,7 @@ func previewVerdict(p *result.Report) (verdict, counts string) {
 		}
 	}
 	if n := len(appNames(apps, isPassedBy)); n > 0 {
-		parts = append(parts, fmt.Sprintf("%d untouched and not compared", n))
+		parts = append(parts, fmt.Sprintf("%d unaffected and not compared", n))
 	}
 	if n := p.Unchanged + len(appNames(apps, isUnchanged)); n > 0 {
 		parts = append(parts, fmt.Sprintf("%d unchanged", n))
@@ -192,7 +192,7 @@ func (v View) assumed(apps []result.App) report.Group {
 		for _, assumption := range a.Assumptions {
 			advice := ""
 			if assumption.Flag != "" {
-				advice = "; to replace this assumption, pass " + assumption.Flag
+				advice = "; if this assumption is wrong, pass " + assumption.Flag
 			}
 			general := assumption.Detail
 			if assumption.Kind == result.AssumedApplication {

@@ -141,7 +141,7 @@ func unknownWords(apps []result.App) string {
 	if paths == nil {
 		return ""
 	}
-	return andMore("Has an unknown effect through "+paths[0], len(paths), "path")
+	return andMore("Has an unknown effect because it changes "+paths[0], len(paths), "path")
 }
 
 // objectWords names the first object that is added or changed, or returns "".

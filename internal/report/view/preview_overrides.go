@@ -31,9 +31,9 @@ func (v View) overridesVerdict(apps []result.App) (g report.Group) {
 	case fine == sum.Total && fine == 1:
 		g.Line("The only override still applies.")
 	case fine == sum.Total:
-		g.Line("Overrides: all %d apply as before.", fine)
+		g.Line("Overrides: all %d have the same effect as before.", fine)
 	default:
-		g.Line("Overrides: %d of %d apply as before. %s", fine, sum.Total, phrase.Join(" ",
+		g.Line("Overrides: %d of %d have the same effect as before. %s", fine, sum.Total, phrase.Join(" ",
 			part(func(o result.Overrides) int { return o.Affected }, "Need attention"),
 			part(func(o result.Overrides) int { return o.Unchecked }, "Not checked")))
 	}

@@ -34,7 +34,7 @@ func TestPreviewAsMarkdown(t *testing.T) {
 		"| App | Workload |\n|---|---|\n| shop | web, api; jobs: by hand |\n\n",
 		"<details open>\n<summary><code>db (db.yaml): data loss</code>",
 		"| App | Reason |\n|---|---|\n| wiki | plugins are not run |\n",
-		"(2 of 4 apps change, 1 not compared).\n\n4 apps: 2 changed, 1 not compared, 1 untouched and not compared.",
+		"(2 of 4 apps change, 1 not compared).\n\n4 apps: 2 changed, 1 not compared, 1 unaffected and not compared.",
 	} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is missing:\n%s", want, got)

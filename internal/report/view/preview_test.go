@@ -30,7 +30,7 @@ func TestPreviewStatesAssumptions(t *testing.T) {
 		text = strings.ReplaceAll(text, `\`, "")
 		for _, want := range []string{
 			"The result for 2 apps is based on an assumption.",
-			"shop, wiki: the only cluster is the local one; to replace this assumption, pass -f with Secrets",
+			"shop, wiki: the only cluster is the local one; if this assumption is wrong, pass -f with Secrets",
 		} {
 			if !strings.Contains(text, want) {
 				t.Errorf("%s lacks %q:\n%s", format, want, text)
