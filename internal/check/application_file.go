@@ -104,7 +104,7 @@ func name(id app.ID) string {
 // unusable returns the finding for a file without a readable Application.
 func (a *applicationFile) unusable(appName string) finding.Finding {
 	f := finding.Finding{Rule: RuleManifest, Severity: finding.Error, App: appName, File: a.path,
-		Next: "fix the file: it stops Argo CD from syncing its folder"}
+		Next: "correct the file; until you do, Argo CD cannot sync the folder that contains it"}
 	var at *values.Error
 	switch {
 	case errors.Is(a.err, errEmpty):

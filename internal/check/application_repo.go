@@ -139,7 +139,7 @@ func (r *run) missingFiles(s *subject) []placed {
 			what = " is neither a regular file nor a link to one in the repo"
 		}
 		at := s.at(s.chart).Key("helm").Key("valueFiles").Index(i)
-		next := [...]finding.Advice{"run " + finding.Command("kubectl apl reconcile"), "create it; a comment is enough if there are no overrides"}[slot]
+		next := [...]finding.Advice{"run " + finding.Command("kubectl apl reconcile"), "create the file; if you have no overrides, it can contain just a comment"}[slot]
 		if j := slices.IndexFunc(r.strays, func(f File) bool { return f.Path != file && meantValueFile(f.Path) == file }); j >= 0 {
 			next = "rename the similar file: " + gitMove(r.strays[j].Path, file)
 		}

@@ -83,7 +83,7 @@ func TestValueFileMissing(t *testing.T) {
 	const first, second = "21:9 spec.sources[0].helm.valueFiles[0]", "22:9 spec.sources[0].helm.valueFiles[1]"
 	base := platform()
 	runScenarios(t, map[string]scenario{
-		"Custom":    {reason: "Argo CD fails on a missing file", repo: base.move(custom, ""), want: []string{at + second}, says: "a comment is enough"},
+		"Custom":    {reason: "Argo CD fails on a missing file", repo: base.move(custom, ""), want: []string{at + second}, says: "it can contain just a comment"},
 		"Managed":   {reason: "on this one too", repo: base.move(managed, ""), want: []string{at + first}, says: "kubectl apl reconcile"},
 		"Both":      {reason: "each is told", repo: base.move(custom, "").move(managed, ""), want: []string{at + first, at + second}},
 		"Extension": {reason: "what it was likely meant to be is named", repo: base.move(custom, "env/values/web/site/values.custom.yml"), want: []string{at + second}, says: "git mv env/values/web/site/values.custom.yml " + custom},

@@ -35,7 +35,7 @@ func copiedManaged(units []*unit) (out []finding.Finding) {
 			first[u.release] = file
 		default:
 			out = append(out, finding.Finding{Rule: RuleEdited, Severity: finding.Warning, App: u.id.String(), File: file, Line: 1, Column: 1,
-				Message: "this file and " + first[u.release] + " were written for the same release: one is a copy",
+				Message: "this file and " + first[u.release] + " were both generated for the same release, so one is a copy of the other",
 				Next:    "run " + finding.Command("kubectl apl reconcile")})
 		}
 	}

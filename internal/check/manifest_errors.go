@@ -89,7 +89,7 @@ func (m *manifestReader) broken(at position, message string, unread bool) {
 		return // an earlier error may have caused this one
 	}
 	m.incomplete = m.incomplete || unread
-	next := "fix the file: it stops Argo CD from syncing its folder"
+	next := "correct the file; until you do, Argo CD cannot sync the folder that contains it"
 	if unread && !m.hasObject && !looksLikeManifest(m.path, m.text) {
 		m.done = true
 		if _, laid := layout.Parse(m.path); !laid {

@@ -17,7 +17,7 @@ func secretFindings(rule, file, scope string, above int, list []finding.Finding)
 	for i := range list {
 		f := &list[i]
 		f.Secret.Rule = f.Rule
-		f.Message = f.Rule + ": " + f.Message
+		f.Message = "(" + f.Rule + ") " + f.Message
 		if f.File != layout.ConfigFile { // findings about accepted secrets keep pointing at .apl.yaml
 			if f.File = file; f.Line > 0 {
 				f.Line += above

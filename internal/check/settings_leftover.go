@@ -55,9 +55,9 @@ func (r *run) leftover(apps *settings.Apps, text []byte, files []string) []findi
 		return []finding.Finding{f}
 	}
 	f.Severity = finding.Warning
-	f.Next = "make them match, or choose one with " + finding.Command("kubectl apl settings migrate")
+	f.Next = "make apps.yaml and env/apps match, or choose which one to keep with " + finding.Command("kubectl apl settings migrate")
 	if compared.Edited {
-		f.Message += "; cannot tell which is newer"
+		f.Message += "; cannot tell which file is newer"
 	} else {
 		f.Message += "; " + layout.AppsDir + " is newer, and a platform that reads apps.yaml misses the change"
 	}

@@ -88,7 +88,7 @@ func (c *valueCheck) read(file string, there bool) *values.Document {
 		c.unit.release = inputs.Release
 	} else if inputs.Release != "" {
 		c.add(RuleEdited, finding.Warning, finding.Finding{File: file, Line: 1, Column: 1,
-			Message: "copy of a managed file: it pins values that the platform would update",
+			Message: "this file is a copy of a managed file, so it blocks the platform's updates to these values",
 			Next:    "keep only your overrides, and remove the header"})
 	}
 	return c.text(file, text)

@@ -125,13 +125,13 @@ func TestSecretCases(t *testing.T) {
 		"E1": {"names of secrets are none", "auth:\n  existingSecret: db-login\n  passwordSecretKey: password\n  secretName: shop-tls\npullSecrets: [{name: regcred}]\n" +
 			"env:\n- name: DB_PASSWORD\n  valueFrom: {secretKeyRef: {name: db, key: password}}\n- {name: TOKEN_URL, value: https://login.example.test/token}\nserviceAccountToken: true\npasswordMinLength: 12\ntokenTTL: 3600s\n", nil},
 		"E3": {"a Secret is one in any order and as text", "extra:\n- |\n  stringData: {p: warm}\n  metadata: {name: z}\n  kind: Secret\n  apiVersion: v1\n- data: {a: d2FybS1rZXR0bGU=}\n  kind: Secret\n",
-			[]said{{check.RuleSecret, e, "2:3", "extra[0]#stringData.p", []string{"secret-object: ", `path: "extra[0]#stringData.p"`}}, {check.RuleSecret, e, "7:10", "extra[1].data.a", []string{"secret-object: "}}}},
-		"E5": {"a private key is one, a certificate none", "ca: |\n" + certificate + "key: |\n" + key, []said{{check.RuleSecret, e, "5:1", "key", []string{"secret-private-key: "}}}},
+			[]said{{check.RuleSecret, e, "2:3", "extra[0]#stringData.p", []string{"(secret-object) ", `path: "extra[0]#stringData.p"`}}, {check.RuleSecret, e, "7:10", "extra[1].data.a", []string{"(secret-object) "}}}},
+		"E5": {"a private key is one, a certificate none", "ca: |\n" + certificate + "key: |\n" + key, []said{{check.RuleSecret, e, "5:1", "key", []string{"(secret-private-key) "}}}},
 		"E7": {"arguments, and pairs of name and value", "args: [\"--db-user=app\", \"--db-password=Xw31kjQ0\"]\nextraEnv:\n- {name: REGISTRY_PASSWORD, value: HB064HiIjHGb3CXlMaXZjljENUhJdv}\n- {name: PASSWORD_FILE, value: /run/secrets/db}\njavaOpts: -Djavax.net.ssl.keyStorePassword=changeit\n",
-			[]said{{check.RuleSecret, e, "1:25", "args[1]", []string{"secret-argument: "}}, {check.RuleSecret, e, "3:29", "extraEnv[0].value", []string{"secret-named-env: "}},
+			[]said{{check.RuleSecret, e, "1:25", "args[1]", []string{"(secret-argument) "}}, {check.RuleSecret, e, "3:29", "extraEnv[0].value", []string{"(secret-named-env) "}},
 				{check.RuleSecret, w, "5:1", "javaOpts", []string{"well-known default", "or add an exception under secrets: in .apl.yaml: - {app: shop/web, "}}}},
 		"E9": {"paths, templates and placeholders are none, a weak password is one", "pwFile: /run/secrets/root\npassword: \"{{ .Values.global.pw }}\"\nadminPassword: \"\"\nsecret: CHANGE_ME\napiKey: ${API_KEY}\nvault: ref+vault://kv/web#/pw\ndb: {password: CHANGE_ME_9f3k2}\n",
-			[]said{{check.RuleSecret, i, "4:1", "secret", []string{"(placeholder)"}}, {check.RuleSecret, e, "7:6", "db.password", []string{"secret-named-key: "}}}},
+			[]said{{check.RuleSecret, i, "4:1", "secret", []string{"(placeholder)"}}, {check.RuleSecret, e, "7:6", "db.password", []string{"(secret-named-key) "}}}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			hold(t, tc.reason, tc.want, web("", tc.custom, "", "").run(t, check.Options{}, check.RuleSecret, check.RuleParse))

@@ -44,7 +44,7 @@ func (s *shadow) maps(managed, custom map[string]any, at values.Path) {
 		case underIsMap && overIsMap && len(overMap) > 0:
 			s.maps(underMap, overMap, at.Key(key))
 		case values.Equal(under, over) && rawvalues.FileOf(s.raw(), at.Key(key)) != "":
-			s.report(at, key, "repeats the console's raw value, which the managed file has too (%s)", "")
+			s.report(at, key, "repeats a raw value from the web console that is already in the managed file (%s)", "")
 		case values.Equal(under, over):
 			s.report(at, key, "repeats the managed value (%s)", "remove it, unless you want to pin the value")
 		case underIsMap && overIsMap:

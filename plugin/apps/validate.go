@@ -110,7 +110,7 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 		return err
 	}
 	if o.onlyNew && !o.isAboutChange() {
-		return errors.New("--only-new needs a change; add --changed-since or --staged")
+		return errors.New("--only-new requires --changed-since or --staged; add one of them")
 	}
 	if err := o.charts.ApplyHostsOf(ctx); err != nil {
 		return err

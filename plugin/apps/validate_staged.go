@@ -34,7 +34,7 @@ func (o *validateOptions) withStaged(run func(*cobra.Command, []string) error) f
 		dir := o.ConfigDir()
 		repo, err := o.OpenHistory(dir)
 		if repo == nil || !cli.IsValuesRepo(dir) {
-			return fmt.Errorf("--staged: %s: %w", dir, cmp.Or(err, errors.New("not the root of a git repository with env/; "+
+			return fmt.Errorf("--staged: %s: %w", dir, cmp.Or(err, errors.New("not the root of a git repository that has an env/ folder; "+
 				"pass the values repo as --repo, or leave out --staged")))
 		}
 		if o.StagedDir, err = os.MkdirTemp("", "kubectl-apl-staged-"); err != nil {

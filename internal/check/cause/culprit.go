@@ -106,7 +106,7 @@ func (a App) Failure(ctx context.Context, cause error, showPath func(values.Path
 		f.File = a.Custom.Name
 		f.Path = showPath(key)
 		f.Line, f.Column = a.Custom.Position(key)
-		f.Next = "correct this value: the app renders without it"
+		f.Next = "correct this value; the app renders successfully when the value is removed"
 	}
 	return f, key
 }

@@ -33,11 +33,11 @@ data:
 		"a text arrives":          {custom: "tag: b"},
 		"a number arrives":        {custom: "replicas: 2"},
 		"a default is repeated":   {custom: "debug: false"},
-		"a switch is on":          {managed: "autoscaling: {enabled: true}", custom: "replicas: 2", want: "it affects no object while autoscaling.enabled is true"},
-		"a switch is off":         {custom: "ingress: {host: a}", want: "it affects no object while ingress.enabled is false"},
-		"a global wins":           {managed: "global: {mirror: m}", custom: "registry: b", want: "it affects no object, because global.mirror overrides it"},
-		"a typo behind a switch":  {custom: "ingress: {hots: a}", want: "it currently affects no object", isDead: true},
-		"no template has the key": {custom: "unread: b", want: "it currently affects no object", isDead: true},
+		"a switch is on":          {managed: "autoscaling: {enabled: true}", custom: "replicas: 2", want: "this value affects no object while autoscaling.enabled is true"},
+		"a switch is off":         {custom: "ingress: {host: a}", want: "this value affects no object while ingress.enabled is false"},
+		"a global wins":           {managed: "global: {mirror: m}", custom: "registry: b", want: "this value affects no object, because global.mirror overrides it"},
+		"a typo behind a switch":  {custom: "ingress: {hots: a}", want: "this value currently affects no object", isDead: true},
+		"no template has the key": {custom: "unread: b", want: "this value currently affects no object", isDead: true},
 	} {
 		a := newApp(t, c, tc.managed+"\n", tc.custom+"\n")
 		key := values.Leaves(a.Custom.Values, nil)[0].Path

@@ -23,11 +23,11 @@ func (k IdleKey) Explain(detector *secret.Detector) (why, next string) {
 	cause := ShownKey(detector, k.Cause)
 	switch {
 	case k.Cause == nil:
-		return "it currently affects no object", "look for a related key, such as enabled, in the chart's values.yaml"
+		return "this value currently affects no object", "look for a related key, such as enabled, in the chart's values.yaml"
 	case k.IsGlobal:
-		return "it affects no object, because " + cause.String() + " overrides it", "set " + cause.String() + " instead"
+		return "this value affects no object, because " + cause.String() + " overrides it", "set " + cause.String() + " instead"
 	}
-	return "it affects no object while " + cause.String() + " is " + phrase.JSON(k.IsOn),
+	return "this value affects no object while " + cause.String() + " is " + phrase.JSON(k.IsOn),
 		"also set " + finding.ShellQuote(cause.Name()+"="+phrase.JSON(!k.IsOn))
 }
 

@@ -90,7 +90,7 @@ func (j *judge) overDefault(leaf values.Leaf, defaults map[string]any) Override 
 		if image == "" {
 			return Override{State: Following}
 		}
-		o.Why = "the override does not contain the mirrored copy of the chart's default image, " + j.detector.Mask(image)
+		o.Why = "the override does not contain the chart's default image, which your registry mirror serves as " + j.detector.Mask(image)
 		o.Next = "put that image into the override, or stop following: " + j.command("--keep", shown)
 		return o
 	}
@@ -100,7 +100,7 @@ func (j *judge) overDefault(leaf values.Leaf, defaults map[string]any) Override 
 		o.Next = j.command("--keep", shown) + ", or --unset"
 	case leaf.Value != image:
 		image = j.detector.Mask(image)
-		o.Why = "the override differs from the mirrored copy of the chart's default image, " + image
+		o.Why = "the override differs from the chart's default image, which your registry mirror serves as " + image
 		o.Next = j.commandWith("--set "+finding.ShellQuote(shown.String()+"="+image)) + ", or --keep to stop following"
 	default:
 		return Override{State: Following}

@@ -197,7 +197,7 @@ func (j *judge) unlessChartIsMissing(o Override) Override {
 func (j *judge) withoutHistory(leaf values.Leaf) Override {
 	o := Override{
 		State: Unknown,
-		Why:   "the override may hide a platform change, but " + ErrNoHistory.Error(),
+		Why:   "cannot tell whether the override blocks a platform change, because " + ErrNoHistory.Error(),
 		Next:  "use a clone with the whole history: " + finding.Command("git fetch --unshallow"),
 	}
 	if j.isListOrTextOverManaged(leaf) {
@@ -264,7 +264,7 @@ func (j *judge) followed(ctx context.Context, leaf values.Leaf) Override {
 		o.Severity = finding.Warning
 		o.Why = "it no longer follows the platform: it differs from its recorded edits, and " + err.Error()
 	case !same(m.Value, leaf.Value):
-		o.Why = "the override's edits are not applied to the current managed value, because the result failed a check or reconcile has not run"
+		o.Why = "the override has not been merged with the current managed value; either reconcile has not run, or the merged value failed a check"
 		o.Next = j.command("--follow", shown) + ", or --keep to stop following"
 	default:
 		return Override{State: Following}

@@ -176,7 +176,7 @@ func (t *Tree) Within(name string) (string, error) {
 		}
 		parent := filepath.Dir(at)
 		if parent == at {
-			return "", fmt.Errorf("%s is not in the values repo %s", name, t.Dir)
+			return "", fmt.Errorf("the path %s is outside the values repo at %s", name, t.Dir)
 		}
 		inside, at = filepath.Join(filepath.Base(at), inside), parent
 		if info, err = os.Stat(at); err != nil {

@@ -92,7 +92,7 @@ func (c projectCheck) environment(e *Environment, blocks []*block, ifUnknown fin
 		seen[url] = true
 		at := b.From[RepoURL]
 		f := finding.Finding{Rule: ruleRepoDenied, Severity: finding.Error, App: e.ID(), File: at.File, Line: at.Line,
-			Next: "have the repo added to the project's sourceRepos first"}
+			Next: "ask the AppProject's owner to add the repository to sourceRepos first"}
 		project, isKnown := c.projectOf(e)
 		switch {
 		case !isKnown:

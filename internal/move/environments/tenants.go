@@ -107,8 +107,8 @@ func (f *Fleet) warnIfNotDeployed(name string) {
 		return
 	}
 	at := node{file: &file{fleet: f, doc: &values.Document{Name: name}}}
-	at.warn("the flight chart deploys only tenants/APP/ENV/identity.yaml, not a deeper file or one in a linked folder",
-		"move the file to that path, or out of tenants/, because other ApplicationSets can deploy a deeper file")
+	at.warn("the flight chart deploys only tenants/APP/ENV/identity.yaml, and ignores files in subfolders and symlinked folders",
+		"move the file to tenants/APP/ENV/identity.yaml, or move it out of tenants/ so that no other ApplicationSet deploys it")
 }
 
 func (f *Fleet) readRequestFolder(folder tenantFolder) {

@@ -93,7 +93,7 @@ func (c checker) environment(ctx context.Context, e *Environment, checked *[]fin
 	files, err := c.valueFiles(ctx, c.Renderer, e)
 	if err != nil && (c.Charts != nil || !errors.Is(err, chart.ErrOffline)) {
 		return []finding.Finding{{Rule: ruleRender, Severity: finding.Error, App: e.ID(), File: cmp.Or(e.identity, e.declared).file.doc.Name,
-			Message: "cannot read the values: " + err.Error(), Next: "correct the error; to read a gitops repo, pass --fetch or put a clone in the --apps folder"}}
+			Message: "cannot read the values: " + err.Error(), Next: "correct the error; if the gitops repo is not available, pass --fetch or clone it into the --apps folder"}}
 	}
 	if err == nil && len(files) == 0 && e.gitopsRepo() != "" { // Argo CD silently ignores a wrong folder
 		found = append(found, finding.Finding{Rule: ruleRender, Severity: finding.Warning, App: e.ID(), File: e.identity.file.doc.Name,
@@ -126,7 +126,7 @@ func (c checker) environment(ctx context.Context, e *Environment, checked *[]fin
 	if e.Pending != nil {
 		for _, f := range c.checkChart(ctx, e, *e.Pending, layers) {
 			if !slices.Contains(found, f) {
-				f.Message += " (pending chart " + e.Pending.Chart[Revision] + ")"
+				f.Message += " (with the pending upgrade to chart revision " + e.Pending.Chart[Revision] + ")"
 				found = append(found, f)
 			}
 		}
@@ -159,7 +159,7 @@ func (c checker) load(ctx context.Context, e *Environment, ref Resolved) (loaded
 	case err == nil:
 		return loaded, nil
 	case errors.Is(err, chart.ErrOffline):
-		next = "pass --fetch; --charts DIR provides only the default revision of the chart"
+		next = "pass --fetch to download this revision, because --charts DIR is used only for the chart's default revision"
 	}
 	return nil, []finding.Finding{failure(check.RuleChart, e, ref, err, finding.Prose(next))}
 }

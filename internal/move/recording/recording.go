@@ -167,7 +167,7 @@ func readWith(name string, read Files) (*Cluster, error) {
 	encoded, errFacts := read(factsFile)
 	text, errText := read(ApplicationsFile)
 	if errors.Is(errFacts, fs.ErrNotExist) {
-		return nil, finding.Errorf("%s %w: it lacks %s; if .gitignore has kept that out of git, run git add -f %s, or else %s",
+		return nil, finding.Errorf("%s %w: it lacks %s; if .gitignore excludes that file, run git add -f %s, and otherwise run %s",
 			name, ErrMissing, factsFile, name, finding.Command("kubectl apl record"))
 	}
 	if err := errors.Join(errFacts, errText); err != nil && !errors.Is(err, fs.ErrNotExist) {

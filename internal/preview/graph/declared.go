@@ -123,8 +123,8 @@ func templateIn(file string, line int, cause error) *Declaration {
 
 // UnparsedCause and UnparsedAdvice describe a declaration that HasBareAction.
 const (
-	UnparsedCause  = "the file looks like an Application or an ApplicationSet, but it is not YAML: it has a template action outside a string"
-	UnparsedAdvice = "move the condition into templatePatch, or add the file to preview.ignore in .apl.yaml if another program fills it in"
+	UnparsedCause  = "the file looks like an Application or an ApplicationSet, but a template expression outside a string makes it invalid YAML"
+	UnparsedAdvice = "move the template logic into templatePatch; if another tool renders the file, add the file to preview.ignore in .apl.yaml"
 )
 
 // HasBareAction reports whether the declaration stands for a document that is not YAML because of a template action. Argo CD fills in

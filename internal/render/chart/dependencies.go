@@ -53,7 +53,7 @@ func (c *Chart) Caveat() error {
 			}
 		}
 		if len(fitting) > 1 {
-			cause := fmt.Errorf("Helm picks one of %s for dependency %s at random",
+			cause := fmt.Errorf("Helm picks one of the versions %s at random for the dependency %s",
 				strings.Join(slices.Sorted(maps.Keys(fitting)), ", "), cmp.Or(d.Alias, d.Name))
 			return finding.WithNext(cause, "narrow its version range")
 		}

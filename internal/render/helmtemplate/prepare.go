@@ -61,7 +61,7 @@ func (in Input) Checked(warn func(finding.Finding)) (chart.Rendering, error) {
 
 // The next steps for a schema that refers outside of its chart, if Argo CD's Helm does not fetch that.
 const (
-	InlineSchemaAdvice = "use a version of the chart that has the referenced schema inside"
+	InlineSchemaAdvice = "use a chart version that includes the referenced schema"
 	SkipSchemaAdvice   = "set helm.skipSchemaValidation: true in the Application, or " + InlineSchemaAdvice
 )
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -36,7 +37,11 @@ func objectCounts(o *finding.Objects) string {
 	total := o.Checked
 	for i, reason := range reasons {
 		total += o.Unchecked[reason]
-		reasons[i] = fmt.Sprintf("%d (%s)", o.Unchecked[reason], reason)
+		shown := reason
+		if reason == syncrisk.IsDefinition {
+			shown = "the object is a CRD"
+		}
+		reasons[i] = fmt.Sprintf("%d (%s)", o.Unchecked[reason], shown)
 	}
 	text := fmt.Sprintf("Checked %d of %s as an API server would.", o.Checked, finding.Count(total, "object"))
 	if len(reasons) > 0 {
@@ -46,4 +51,4 @@ func objectCounts(o *finding.Objects) string {
 }
 
 // supplyDefinitions follows a count of objects that lack a CRD, in the commands that take -f.
-const supplyDefinitions = "To supply CRDs, pass their manifests or a recording with -f."
+const supplyDefinitions = "To check custom resources, use -f to pass their CRDs or a recording of the cluster."

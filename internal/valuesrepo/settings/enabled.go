@@ -112,7 +112,7 @@ func (f EnabledFlags) IgnoredFlag(id app.ID) (finding.Finding, bool) {
 	warning := finding.Finding{
 		Severity: finding.Warning, App: id.String(), File: layout.ApplicationFile(id),
 		Message: reading.Text + ", but this version of App Platform may not read that flag, so the Application stays in git",
-		Next:    "remove the flag; if your platform reads it, remove the Applications of the app from git, before the operator deletes them",
+		Next:    "remove the flag; if your platform does read the flag, remove the app's Applications from git before apl-operator deletes them",
 	}
 	if _, isAlways, why := f.AlwaysInstalled(id); isAlways {
 		warning.Message = reading.Text + ", but " + why + ", so its Application stays in git"
