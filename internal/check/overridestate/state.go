@@ -160,7 +160,7 @@ func (j *judge) state(ctx context.Context, leaf values.Leaf) Override {
 		return j.unlessChartIsMissing(Override{State: OK, Why: "it replaces the whole value, as chosen with --keep"})
 	}
 	if file := rawvalues.FileOf(j.raw, key); file != "" && same(managed, leaf.Value) {
-		const next = "to remove it, first remove the raw value in the console"
+		const next = "to remove the override, first remove the raw value in the web console"
 		return j.unlessChartIsMissing(Override{State: OK, Why: "the override was copied from the web console's raw value in " + file, Next: next})
 	}
 	if redundant, isRedundant := j.redundant(leaf); isRedundant && !isKept {
@@ -233,13 +233,13 @@ func (j *judge) dead(key values.Path) (Override, bool) {
 // redundant reports whether an override equals the value that would apply without it: the managed value, or else the chart's
 // default. If so, it also returns the state Redundant.
 func (j *judge) redundant(leaf values.Leaf) (Override, bool) {
-	o := Override{State: Redundant, Why: "it repeats the managed value"}
+	o := Override{State: Redundant, Why: "the override is the same as the managed value"}
 	below := values.At(j.Managed.Values, leaf.Path)
 	mayRepeatDefault := j.Chart != nil && leaf.Value != nil // A null deletes a default, even one that is null.
 	if treediff.IsAbsent(below) && mayRepeatDefault {
 		withoutOverrides := j.Chart.Without()
 		below = values.At(withoutOverrides, leaf.Path)
-		o.Why = "it repeats the chart's default"
+		o.Why = "the override is the same as the chart's default"
 		o.Severity = finding.Info // Only this case is reported. The rule shadowed-managed covers a repeated managed value.
 	}
 	if !same(below, leaf.Value) {

@@ -67,7 +67,7 @@ func (w *walker) has(ctx context.Context, index int) (bool, error) {
 	count := max(len(w.queue), 1)
 	steps, err := w.clone.Steps(ctx, from, w.paths, count)
 	if err != nil {
-		return false, fmt.Errorf("read the commits of %s: %w", w.later.app.Name(), err)
+		return false, fmt.Errorf("cannot read the commits of %s: %w", w.later.app.Name(), err)
 	}
 	w.queue = append(w.queue, steps...)
 	w.isComplete = len(steps) < count || steps[count-1].Parent() == ""

@@ -27,7 +27,7 @@ var revertMark = regexp.MustCompile(`(?mi)^(Revert "|revert(\(.*\))?: |This reve
 // are those of goesBack.
 func (t transition) whyNotLast(ctx context.Context, request Request, w *walker, older []transition) (string, error) {
 	if behind := request.Clone.Behind(ctx, t.later.paths()...); behind != nil {
-		return behind.Upstream + " has newer commits of the app's files", nil
+		return behind.Upstream + " has newer commits that change the app's files", nil
 	}
 	if request.Clone.MergesOwnBranch(ctx, t.step) {
 		return "it only merges two copies of the same branch, so the change to revert may be in an earlier commit", nil

@@ -115,12 +115,12 @@ func warningsAbout(wanted []wantedObject, app string) (warnings []finding.Findin
 			names = append(names, w.Name())
 		}
 		objects := phrase.List(names, few)
-		warning := finding.Finding{Rule: ruleOverwrites, Severity: finding.Warning, Next: "redo your change in the output of " + render}
+		warning := finding.Finding{Rule: ruleOverwrites, Severity: finding.Warning, Next: "render the app again, and redo your change in the new output: " + render}
 		switch same[0].freshness {
 		case ofOtherApp:
 			warning.Message = fmt.Sprintf("the file has %s as rendered for %s, not for %s", objects, finding.OneLine(same[0].savedApp), app)
 		case changedInGit:
-			warning.Message = fmt.Sprintf("git has changed %s since the file was rendered, so applying the file can revert that change", objects)
+			warning.Message = fmt.Sprintf("%s changed in git after the file was rendered, so applying the file can revert that change", objects)
 		case removedInGit:
 			warning.Message = fmt.Sprintf("the app no longer has the version of %s that was rendered, so applying the file can restore something that was removed from git", objects)
 		default:

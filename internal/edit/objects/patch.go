@@ -132,7 +132,7 @@ func (t Target) checkMasks(ctx context.Context, patch objectpatch.Patch) error {
 	}
 	patched, err := patch.Apply(shown)
 	if err != nil {
-		return errors.New("the patch depends on a value that is a secret, or is random; refer to a Secret instead")
+		return errors.New("the patch depends on a secret or a randomly generated value; refer to a Secret instead")
 	}
 	for _, change := range treediff.Changes(shown, patched) {
 		if keysearch.HasMask(change.After) {

@@ -32,7 +32,7 @@ func changeOnlyImages(ctx context.Context, repo appedit.Repo, wanted []wantedObj
 	}
 	for _, a := range apps { // This comes before the error, since the proof fails if one entry was given two tags.
 		if unwanted := a.unwantedImages(wanted); unwanted != nil {
-			const format = "editing a shared image setting would give the wrong tag to %s; first give that image its own key or line, with values --set or by hand"
+			const format = "editing a shared image setting would give the wrong tag to %s; first set that image separately, with values --set or by hand"
 			a.giveUp(fmt.Sprintf(format, phrase.List(unwanted, maxChoices)))
 			isOutdated = true
 		}

@@ -79,7 +79,7 @@ func (f *finder) unmovedCollector(name workload.Name, known []Target) finding.Ad
 		}
 		hasMoved := slices.ContainsFunc(moved, func(artifacts app.ID) bool { return artifactapps.Owner(artifacts) == c.app.ID })
 		if !hasMoved && c.app.Chart.FilesWith(crd) != nil {
-			const advice = ", but the name matches %s. That object may be an artifact of the app %s, whose artifacts are not in git; preview moving them to git with %s"
+			const advice = ", but the name matches %s. That object may be one of the artifacts (extra objects) of %s, which are not in git yet; to preview moving them to git, run %s"
 			return finding.Advicef(advice, workload.NameOf(collector), ref.Name, finding.Command("kubectl apl migrate", ref.Name, "--with-artifacts", "--dry-run"))
 		}
 	}

@@ -129,9 +129,9 @@ func (w wantedObject) missedAsMasked(field treediff.Path) appedit.MissedField {
 		return w.missed(field, "the inline values of a child app may contain secrets; change them in that app, with kubectl apl values")
 	}
 	if text, _ := treediff.At(w.Object.Tree, field).(string); strings.Contains(strings.TrimSpace(text), "\n") {
-		return w.missed(field, "a line of this text is a secret, or is random; change its other lines with kubectl apl edit, or refer to a Secret")
+		return w.missed(field, "a line of this text contains a secret or a randomly generated value; change the other lines with kubectl apl edit, or refer to a Secret")
 	}
-	return w.missed(field, "its value is a secret, or is random; refer to a Secret instead")
+	return w.missed(field, "this field contains a secret or a randomly generated value; refer to a Secret instead")
 }
 
 // asTheyAre returns a wanted object that stands for an app without any change. Such an edit still pushes an earlier commit.

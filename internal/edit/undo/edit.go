@@ -47,7 +47,7 @@ func (e editor) edit(ctx context.Context) (err error) {
 		return err
 	}
 	for _, c := range conflicts { // No undo takes back a commit of the platform first, so the user is asked instead.
-		message := "this also undoes a later change of " + c.Key + " of " + c.App.String()
+		message := "this also undoes a later change to " + c.Key + " in " + c.App.String()
 		e.Warn(finding.Finding{Rule: RuleOverwrites, Severity: finding.Warning, Message: message})
 	}
 	return nil

@@ -36,7 +36,7 @@ func Try(ctx context.Context, clone *gitlog.Repo, last *objecthistory.Undo, opti
 	case result.Refused(), d.Answer == decision.Refuse:
 		return WayBack{Note: "The last change cannot be reverted automatically. Run undo to see why."}
 	case d.Answer == decision.Ask:
-		return WayBack{Command: result.Retry, Note: "This command only previews the undo, which needs your confirmation: " + d.Causes[0].Message + "."}
+		return WayBack{Command: result.Retry, Note: "This command only previews the undo. Writing the undo needs your confirmation, because " + d.Causes[0].Message + "."}
 	}
 	return WayBack{Command: result.Retry.With("--write"), Note: result.Caution, Writes: true}
 }

@@ -205,7 +205,7 @@ func (f undoFinder) invertApp(ctx context.Context, undo *Undo, c *commit, of Req
 		changes = h.nodes[i].changes
 	}
 	if i >= 0 && h.nodes[i].unreadable != nil {
-		return fmt.Errorf("commit %.10s has left a value file of %s invalid; undo it with git revert %.10[1]s", c.ID, h.id)
+		return fmt.Errorf("commit %.10s made a values file of %s invalid; undo it with git revert %.10[1]s", c.ID, h.id)
 	}
 	var request valuesedit.Request
 	request.Restore, err = f.restoreChoices(ctx, c, of, h)

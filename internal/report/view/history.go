@@ -29,7 +29,7 @@ func (v View) History(h *valuehistory.Report, since string) *report.Report {
 	r.Verdict = fmt.Sprintf("%s: %s, newest first.", subject, finding.Count(len(h.Entries), "commit"))
 	if len(h.Entries) == 0 {
 		r.Verdict = "No commit changes " + subject + inTheLast(since) + "."
-		r.Outcome = "The chart's own defaults are not in the history."
+		r.Outcome = "The history does not include changes to the chart's default values."
 	}
 	for _, entry := range h.Entries {
 		if entry.Unreadable != nil || entry.Cause == valuehistory.Unknown {
@@ -170,7 +170,7 @@ func (v View) reasons(e valuehistory.Entry) []string {
 	case valuehistory.Enabled:
 		lines = append(lines, "The Application file was added.")
 	case valuehistory.Removed:
-		lines = append(lines, "The value files were removed, and the overrides with them.")
+		lines = append(lines, "The value files were removed, so the app no longer has overrides.")
 	case valuehistory.Returned:
 		lines = append(lines, "The app is back in git. Any change below was made while the app was not in git.")
 	}

@@ -54,7 +54,7 @@ func (v View) EndOfRecent(recent *objecthistory.Recent, limit int, since string)
 	case recent.More:
 		r.Verdict = "None of the latest commits changes an app."
 	default:
-		r.Verdict = "No commit changes an app" + inTheLast(since) + "."
+		r.Verdict = "No commit changed an app" + inTheLast(since) + "."
 	}
 	if !r.Continues {
 		r.Summary = behindUpstream(recent.Behind)

@@ -81,7 +81,7 @@ func sourcesHeading(list *argoapps.List) *report.Report {
 	editable := len(group.Where(list.Items, func(a argoapps.Listed) bool { return View{}.editPlace(a) != "" }))
 	switch {
 	case len(list.Items) == 0 && len(list.Assumed) > 0:
-		return &report.Report{Verdict: finding.Count(len(list.Assumed), "assumed app") + ". No app has a known Application."}
+		return &report.Report{Verdict: "No Application was found, only " + finding.Count(len(list.Assumed), "possible app") + "."}
 	case len(list.Items) == 0:
 		return &report.Report{Verdict: apps + "."}
 	case editable == 1 && len(list.Items) == 1:
@@ -91,7 +91,7 @@ func sourcesHeading(list *argoapps.List) *report.Report {
 	case editable == 0:
 		return &report.Report{
 			Verdict: fmt.Sprintf("%s. No %s has a file of its own in this repository.", apps, noun),
-			Summary: "To change a shared file with set or edit, add --file.",
+			Summary: "To change a file that several apps share, pass --file to set or edit.",
 		}
 	}
 	return &report.Report{

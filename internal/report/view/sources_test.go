@@ -30,7 +30,7 @@ func TestSourcesSayWhatCanBeChanged(t *testing.T) {
 	for want, list := range map[string]argoapps.List{
 		"1 app. You can change it with set or edit.":              {Items: []argoapps.Listed{own}},
 		"1 app. No app has a file of its own in this repository.": {Items: []argoapps.Listed{shared}},
-		"1 assumed app. No app has a known Application.":          {Assumed: []argoapps.Listed{shared}},
+		"No Application was found, only 1 possible app.":          {Assumed: []argoapps.Listed{shared}},
 	} {
 		if got := (View{}).Sources(&list, 0).Verdict; got != want {
 			t.Errorf("got %q, want %q", got, want)

@@ -198,7 +198,7 @@ func (v View) editRemarks(edits *appedit.Edits) (lines []string) {
 	}
 	lines = append(lines, v.newVersions(edits)...)
 	if edits.Objects != nil && edits.Objects.OnlyMoved {
-		lines = append(lines, "Apps that still have inline values are not changed. By default, these are apl-operator and the git server.")
+		lines = append(lines, "Apps whose values are still inline in their Application are not changed. By default, these are apl-operator and the git server.")
 	}
 	hasSettings := edits.Objects != nil && edits.Objects.Settings != nil
 	if hasSettings && (v.Wide || edits.MissesFields()) {
@@ -226,7 +226,7 @@ func (v View) newVersions(edits *appedit.Edits) []string {
 func (v View) choices(c *appedit.ChoicesChange) (lines []string) {
 	hasOnlyRemovedKeys := c.Followed == nil && c.Removed != nil
 	if !hasOnlyRemovedKeys {
-		lines = append(lines, "Overrides that follow platform updates: "+cmp.Or(v.list(c.Followed), "none")+" ("+c.File+").")
+		lines = append(lines, "Overrides that still receive platform updates: "+cmp.Or(v.list(c.Followed), "none")+" ("+c.File+").")
 	}
 	if c.Removed != nil {
 		lines = append(lines, "Keys removed from the managed values: "+v.list(c.Removed)+" ("+c.File+").")

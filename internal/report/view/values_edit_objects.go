@@ -75,7 +75,7 @@ func (v View) groupObjects(objects []editedObject) (groups []report.Group) {
 		}
 		fate := same[0].fate
 		if len(same) > 1 && fate != "" {
-			fate = "each " + fate
+			fate = "each of which " + fate
 		}
 		title := phrase.Join(", ", v.list(report.Distinct(same, nameOf)), fate)
 		groups = append(groups, report.Group{Title: title, Diff: v.first(same[0].lines, maxDiffLines)})

@@ -177,7 +177,7 @@ func TestCauseComesBeforeChanges(t *testing.T) {
 	effect.Apps[0].Objects = append(effect.Apps[0].Objects, claim)
 	r := View{}.Edits(editWith(effect))
 	r.Outcome = "Nothing was written."
-	const want = "Warning: this change deletes data. It changes 3 objects of shop/web, prunes 1 object, and restarts 1 workload.\n\nPRUNED, WITH ITS DATA\n"
+	const want = "Warning: this change deletes data. The edit changes 3 objects of shop/web, prunes 1 object, and restarts 1 workload.\n\nPRUNED, WITH ITS DATA\n"
 	if text := asText(r); !strings.HasPrefix(text, want) || !strings.HasSuffix(text, "\nNothing was written.\n") {
 		t.Errorf("the report does not start with the loss, or end with the outcome:\n%s", text)
 	}

@@ -27,11 +27,11 @@ func (v View) editVerdict(edits *appedit.Edits, effect *result.Report, found sor
 	extent := v.extent(edits, effect)
 	switch {
 	case edits.MissesFields() && warning != "":
-		return "Incomplete: " + missedObjects(edits.Objects) + ", and " + warning + ". It " + extent + "."
+		return "Incomplete: " + missedObjects(edits.Objects) + ", and " + warning + ". The edit " + extent + "."
 	case edits.MissesFields():
-		return "Incomplete: " + missedObjects(edits.Objects) + ". The rest " + extent + "."
+		return "Incomplete: " + missedObjects(edits.Objects) + ". The rest of the edit " + extent + "."
 	case warning != "":
-		return "Warning: " + warning + ". It " + extent + "."
+		return "Warning: " + warning + ". The edit " + extent + "."
 	}
 	return "OK: this " + extent + "."
 }
@@ -46,10 +46,14 @@ func (v View) refusal(edits *appedit.Edits, errors []finding.Finding) string {
 	}
 	switch {
 	case refusing != nil && len(errors) == 0: // Only the lack of a place refuses an edit without an error.
-		return "this change cannot be made in a file that is specific to " + v.list(refusing)
+		return "no file that is specific to " + v.list(refusing) + " can be edited for this change"
 	case refusing != nil:
 		counted := "the edit of " + v.list(refusing) + " has " + finding.Count(len(errors), "error")
-		return phrase.Join(": ", counted, phrase.Cut(errors[0].Path, maxInHeading), Cause(errors[0]))
+		at := " at "
+		if len(errors) > 1 {
+			at = ", the first at "
+		}
+		return phrase.Join(": ", phrase.Join(at, counted, phrase.Cut(errors[0].Path, maxInHeading)), Cause(errors[0]))
 	case edits.MissesFields():
 		return missedObjects(edits.Objects)
 	}
@@ -136,7 +140,7 @@ func (v View) extent(edits *appedit.Edits, effect *result.Report) string {
 	edited := v.someApps(report.Distinct(edits.Apps, func(a *appedit.EditResult) string { return a.App }))
 	switch {
 	case len(objects) == 0 && effect.Uncertain():
-		return "edits " + edited
+		return "targets " + edited
 	case len(objects) == 0:
 		return "changes no object of " + edited
 	}

@@ -89,7 +89,7 @@ func otherResourcesCell(amounts map[string]string) string {
 // CountLeftOut begins the verdict of a list with the number of apps that it lacks, if there are any.
 func CountLeftOut(r *report.Report, apps int) {
 	if apps > 0 {
-		r.Verdict = finding.Count(apps, "app") + " left out. " + r.Verdict
+		r.Verdict = finding.Count(apps, "app") + " could not be listed. " + r.Verdict
 		r.Failed = true
 	}
 }
