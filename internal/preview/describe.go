@@ -212,7 +212,7 @@ func (c *description) explain(ctx context.Context) {
 	case graph.IsSkipped(before):
 		c.leaveOut(before, result.NotCompared)
 	case before != nil:
-		c.leaveOut(fmt.Errorf("it fails in the base: %w", before), result.Changed)
+		c.leaveOut(fmt.Errorf("the app did not render before the change: %w", before), result.Changed)
 	}
 	if c.Result == result.Removed && before != nil {
 		c.Risks = rendered.UnknownLoss(ctx, c.Comparison)

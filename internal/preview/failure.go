@@ -72,7 +72,7 @@ func (c *description) failure(ctx context.Context, err error) finding.Finding {
 	}
 	if before := c.Before.Failed; before != nil && !graph.IsSkipped(before) {
 		if c.Rendering != result.RenderedBefore {
-			return f.WithRemark("it fails in the base too")
+			return f.WithRemark("the app also fails without this change")
 		}
 		return f
 	}

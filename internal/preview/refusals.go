@@ -82,7 +82,7 @@ func (c *description) noteAnswer(subject string, answer dryrun.Answer, trees ...
 	}
 	if len(answer.Inherited) > 0 {
 		p := answer.Inherited[0]
-		const inherited = "the object was invalid before your change, and the app cannot sync until this field is fixed: "
-		note(finding.Finding{Rule: dryrun.RuleRefused, Severity: finding.Info, Message: inherited + p.Message}, p)
+		const inherited = "; the object was invalid before your change, and the app cannot sync until this field is fixed"
+		note(finding.Finding{Rule: dryrun.RuleRefused, Severity: finding.Info, Message: p.Message + inherited}, p)
 	}
 }

@@ -167,7 +167,7 @@ func (s *loading) checkExternalSchemas(release *Release) error {
 	if s.Tool == ToolKustomize { // It has no such option.
 		next = helmtemplate.InlineSchemaAdvice
 	}
-	return fmt.Errorf("render chart %s: %w: %s in %s; %s", release.Chart.Title(), chart.ErrRender, cause, argoversion.RefusesExternalSchemas.Versions(), next)
+	return fmt.Errorf("the chart %s %w: %s in %s; %s", release.Chart.Title(), chart.ErrRender, cause, argoversion.RefusesExternalSchemas.Versions(), next)
 }
 
 // checkDurations returns an error if a template needs a function that the Helm 4 of this Argo CD does not have yet.

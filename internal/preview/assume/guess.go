@@ -143,7 +143,7 @@ func (g *guess) placeOnDemand(r guesser) {
 // assumption returns what a report says of the guess.
 func (g *guess) assumption() result.Assumption {
 	if g.set == nil {
-		return result.Assumption{Kind: result.AssumedApplication, Detail: "an Application that is not in git applies " + g.what, Flag: "-f with that Application"}
+		return result.Assumption{Kind: result.AssumedApplication, Detail: "the preview assumes that an Application outside git deploys " + g.what, Flag: "-f with that Application"}
 	}
 	detail := "the ApplicationSet " + g.set.After.Name + " generates this app for "
 	if g.fit.path != "" && g.variant != "" {

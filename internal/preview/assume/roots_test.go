@@ -29,7 +29,7 @@ type guess struct{ Applies, Before, After string }
 
 // applies returns what an assumed Application is said to apply, such as "the folder web".
 func applies(n *graph.Node) string {
-	return strings.TrimPrefix(n.Assumptions[0].Detail, "an Application that is not in git applies ")
+	return strings.TrimPrefix(n.Assumptions[0].Detail, "the preview assumes that an Application outside git deploys ")
 }
 
 // children lists the apps of a node as "name in namespace", with their destinations.

@@ -178,13 +178,13 @@ func TestCompareDoubts(t *testing.T) {
 	testCompare(t, map[string]compareCase{
 		"a known app that fails on both sides": {files{"app.yaml": app("web", "path: web")}, nil, outcome{Before: missing, After: missing}},
 		"the app of an assumed owner that fails on both sides": {
-			owned, nil, outcome{Before: missing, After: "not compared: it fails before and after the change, with the spec from its assumed parent app"},
+			owned, nil, outcome{Before: missing, After: "not compared: the app fails before and after the change, with the spec from its assumed parent app"},
 		},
 		"the app of an assumed owner that the change breaks": {
 			join(owned, files{"web/map.yaml": configMap("web", "1")}), files{"web/map.yaml": removed}, outcome{After: missing},
 		},
 		"an app that a known app passes over does not fail": {
-			passedOver, files{"web/map.yaml": removed}, outcome{After: "not compared: if something applies apps/disabled/web.yaml, it does not render"},
+			passedOver, files{"web/map.yaml": removed}, outcome{After: "not compared: if something applies apps/disabled/web.yaml, the app does not render"},
 		},
 		"a set that selects none of the assumed clusters": {
 			nil, files{"set.yaml": clusterSet("web", "{selector: {matchLabels: {env: prod}}}", "web-app", "web")},
@@ -192,7 +192,7 @@ func TestCompareDoubts(t *testing.T) {
 		},
 		"an app whose folder is named after the assumed cluster": {
 			nil, files{"set.yaml": clusterSet("fleet", "{}", "web", "clusters/{{name}}")},
-			outcome{After: "not compared: it does not render for the local cluster, and no other cluster is known"},
+			outcome{After: "not compared: the app does not render for the local cluster, and no other cluster is known"},
 		},
 		"an app of a set that fails for every cluster": {
 			nil, files{"set.yaml": clusterSet("fleet", "{}", "web", "web")}, outcome{After: missing},

@@ -28,7 +28,7 @@ func (c *Comparison) doubtGuessedOwner() {
 	if !failsAlike || graph.IsSkipped(after) || guessedOwner(c.Pair) == nil {
 		return
 	}
-	c.After.Failed = fmt.Errorf("%w: %w", render.Unsupported("it fails before and after the change, with the spec from its assumed parent app"), after)
+	c.After.Failed = fmt.Errorf("%w: %w", render.Unsupported("the app fails before and after the change, with the spec from its assumed parent app"), after)
 	c.IsBrokenGuess = true
 }
 
@@ -36,7 +36,7 @@ func (c *Comparison) doubtGuessedOwner() {
 func (c *Comparison) doubtBrokenGuess() {
 	fails := func(side Side) bool { return side.Failed != nil && !graph.IsSkipped(side.Failed) }
 	if c.Pair.Node().Guessed && fails(c.Before) && fails(c.After) {
-		c.After.Failed = fmt.Errorf("%w: %w", render.Unsupported("it does not render, with or without the change"), c.After.Failed)
+		c.After.Failed = fmt.Errorf("%w: %w", render.Unsupported("the app does not render, with or without the change"), c.After.Failed)
 		c.IsBrokenGuess = true
 	}
 }
@@ -44,7 +44,7 @@ func (c *Comparison) doubtBrokenGuess() {
 // doubtPassedOver leaves out an app that fails, if a known app passes over its Application. Most likely nothing deploys it.
 func (c *Comparison) doubtPassedOver() {
 	if failed := c.After.Failed; failed != nil && !graph.IsSkipped(failed) && c.Pair.IsPassedOver() {
-		c.After.Failed = fmt.Errorf("%w: %w", render.Unsupported("%s, it does not render", c.Pair.Root().Doubt), failed)
+		c.After.Failed = fmt.Errorf("%w: %w", render.Unsupported("%s, the app does not render", c.Pair.Root().Doubt), failed)
 	}
 }
 
@@ -64,7 +64,7 @@ func (c *Comparison) doubtClusters() {
 	if neverRendered && p.HasSetAsOwner() && p.Owner.After.KnowsNoSecret() {
 		spec := kubefields.NestedMap(p.After.Tree, "spec")
 		if strings.Contains(phrase.JSON([]any{spec["source"], spec["sources"]}), argocd.InClusterName) {
-			c.After.Failed = graph.ClustersError("it does not render for the local cluster, and no other cluster is known")
+			c.After.Failed = graph.ClustersError("the app does not render for the local cluster, and no other cluster is known")
 		}
 	}
 }

@@ -23,7 +23,7 @@ const maxRenderTime = time.Minute
 
 // ErrRender means that Helm refuses to render: for example, a template fails, the values violate the schema, or the
 // chart does not support the Kubernetes version.
-var ErrRender = errors.New("the chart does not render")
+var ErrRender = errors.New("does not render")
 
 // Rendering is the input of Render. KubeVersion is required, because Helm's default is years old.
 type Rendering struct {
@@ -69,6 +69,9 @@ func (c *Chart) Render(ctx context.Context, in Rendering) ([]Document, error) {
 		return nil, fmt.Errorf("render chart %s: %w", c.chart.Name(), ended(ctx))
 	case r := <-done:
 		documents, err := r.Get()
+		if errors.Is(err, ErrRender) {
+			return nil, fmt.Errorf("the chart %s %w", c.chart.Name(), err)
+		}
 		if err != nil {
 			return nil, fmt.Errorf("render chart %s: %w", c.chart.Name(), err)
 		}
@@ -162,7 +165,7 @@ func redactTemplateError(c *chart.Chart, err error) error {
 		if own := ownWords(c, message); own != "" {
 			return fmt.Errorf("%s: the chart rejects the values: %q", where, own)
 		}
-		what = "the chart rejects the values (fail or required)"
+		what = "the chart rejects the values by calling fail or required"
 	case strings.Contains(text, "parse error"):
 		what = "parse error"
 	}

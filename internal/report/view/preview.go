@@ -75,7 +75,7 @@ func previewVerdict(p *result.Report) (verdict, counts string) {
 	wordFor := map[result.Result]string{
 		result.Failed:      "failed to render",
 		result.NotCompared: "not compared",
-		result.Same:        "with the same objects",
+		result.Same:        "with the same objects as before",
 	}
 	isUnchanged := func(a result.App) bool { return !a.MayBeAffected() && a.Result == result.Same }
 	var parts []string
@@ -85,7 +85,7 @@ func previewVerdict(p *result.Report) (verdict, counts string) {
 		}
 	}
 	if n := len(appNames(apps, isPassedBy)); n > 0 {
-		parts = append(parts, fmt.Sprintf("%d unaffected and not compared", n))
+		parts = append(parts, fmt.Sprintf("%d skipped (no changed files)", n))
 	}
 	if n := p.Unchanged + len(appNames(apps, isUnchanged)); n > 0 {
 		parts = append(parts, fmt.Sprintf("%d unchanged", n))
@@ -121,10 +121,10 @@ func verdictCaveats(p *result.Report, apps []result.App) string {
 	differsInUnknownWay := func(a result.App) bool { return a.Reason != "" && a.Result != result.NotCompared }
 	caveats := ""
 	if names := appNames(p.Apps, differsInUnknownWay); names != nil {
-		caveats = fmt.Sprintf(" The objects of %s are unknown.", finding.Count(len(names), "affected app"))
+		caveats = fmt.Sprintf(" %s could not be rendered, so %s objects are unknown.", finding.Count(len(names), "affected app"), itsOrTheir(names))
 	}
 	if files := appNames(p.Apps, func(a result.App) bool { return a.IsFile() && a.MayBeAffected() }); files != nil {
-		caveats += fmt.Sprintf(" The effect of %s is unknown.", finding.Count(len(files), "path"))
+		caveats += fmt.Sprintf(" %s could not be previewed, so %s effect is unknown.", finding.Count(len(files), "changed path"), itsOrTheir(files))
 	}
 	if names := appNames(apps, func(a result.App) bool { return a.Assumptions != nil && a.MayBeAffected() }); names != nil {
 		caveats += fmt.Sprintf(" The result for %s is based on an assumption.", finding.Count(len(names), "app"))
@@ -133,6 +133,13 @@ func verdictCaveats(p *result.Report, apps []result.App) string {
 		caveats += " " + finding.Count(warnings, "warning") + "."
 	}
 	return caveats
+}
+
+func itsOrTheir(names []string) string {
+	if len(names) == 1 {
+		return "its"
+	}
+	return "their"
 }
 
 func appNames(apps []result.App, wanted func(result.App) bool) (names []string) {
@@ -277,7 +284,7 @@ func (v View) counted(p *result.Report) (g report.Group) {
 		g.Line("Left out (random on every render): %s of %s.", finding.Count(random, "field"), v.list(names))
 	}
 	if names := appNames(apps, func(a result.App) bool { return a.Unchecked > 0 }); unchecked > 0 {
-		g.Line("Not checked against the API server's validation: %s of %s.", finding.Count(unchecked, "object"), v.list(names))
+		g.Line("Not checked against the API server's validation: %s rendered by %s.", finding.Count(unchecked, "object"), v.list(names))
 	}
 	return g
 }

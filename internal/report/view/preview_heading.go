@@ -2,6 +2,7 @@ package view
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -28,7 +29,7 @@ func isOnlyOldFailure(a result.App) bool {
 func worstEffect(apps []result.App) string {
 	noEffect := "Changes no object"
 	if slices.ContainsFunc(apps, isPassedBy) || slices.ContainsFunc(apps, result.App.IsOldFailure) {
-		noEffect += " that was compared"
+		noEffect += " in the apps that could be compared"
 	}
 	apps = group.Where(apps, func(a result.App) bool { return concernsChange(a) && !isOnlyOldFailure(a) })
 	return cmp.Or(
@@ -77,9 +78,12 @@ func appWordsWithCause(apps []result.App, isSelected func(result.App) bool, verb
 	return withCause(appWords(apps, isSelected, verb), whyNotRendered(apps[i]))
 }
 
+// chartFails matches the start of a message that would only repeat a heading.
+var chartFails = regexp.MustCompile(`^the (new )?chart [^:]+ does not render: `)
+
 func whyNotRendered(a result.App) string {
 	if i := slices.IndexFunc(a.Findings, isError); i >= 0 {
-		return a.Findings[i].WithRemark("").Message
+		return chartFails.ReplaceAllString(a.Findings[i].WithRemark("").Message, "")
 	}
 	return a.Why()
 }
@@ -108,25 +112,29 @@ func remainingFailureWords(apps []result.App) string {
 func isError(f finding.Finding) bool { return f.Severity == finding.Error }
 
 func withCause(words, cause string) string {
-	return phrase.Join(": ", words, phrase.Cut(finding.OneLine(cause), maxInHeading))
+	cause = finding.OneLine(cause)
+	if len(cause) > maxInHeading { // The advice after a semicolon is dropped, so that no sentence is cut in half.
+		cause, _, _ = strings.Cut(cause, "; ")
+	}
+	return phrase.Join(": ", words, phrase.Cut(cause, maxInHeading))
 }
 
 // findingWords quotes the first of the selected findings, or returns "".
 func findingWords(apps []result.App, label string, isSelected func(finding.Finding) bool) string {
 	for _, a := range apps {
 		if i := slices.IndexFunc(a.Findings, isSelected); i >= 0 {
-			return withCause(label+" for "+a.Name, keyAndMessage(a.Findings[i]))
+			return withCause(label+" for "+a.Name+atKey(a.Findings[i]), a.Findings[i].Message)
 		}
 	}
 	return ""
 }
 
-// keyAndMessage returns the message of a finding after its path, unless the path would leave no room for it.
-func keyAndMessage(f finding.Finding) string {
-	if len(f.Path) > maxInHeading/2 {
-		return f.Message
+// atKey returns words that name the path of a finding, unless the path would leave no room for the message.
+func atKey(f finding.Finding) string {
+	if f.Path == "" || len(f.Path) > maxInHeading/2 {
+		return ""
 	}
-	return phrase.Join(": ", f.Path, f.Message)
+	return " (at " + f.Path + ")"
 }
 
 // unknownWords names the first app or path that the change touches, and that was not compared. It returns "" if there is none.
@@ -134,14 +142,19 @@ func unknownWords(apps []result.App) string {
 	isUnknown := func(a result.App) bool { return a.Reason != "" && a.MayBeAffected() }
 	isUnknownApp := func(a result.App) bool { return isUnknown(a) && !a.IsFile() }
 	apps = slices.Concat(group.Where(apps, needsLook), slices.DeleteFunc(slices.Clone(apps), needsLook)) // These give the sign.
-	if words := appWordsWithCause(apps, isUnknownApp, "Has an unknown effect on "); words != "" {
-		return words
+	if unknown := group.Where(apps, isUnknownApp); len(unknown) > 0 {
+		return withCause(unknownEffect("on "+unknown[0].Name, len(unknown), "app"), whyNotRendered(unknown[0]))
 	}
 	paths := appNames(apps, isUnknown)
 	if paths == nil {
 		return ""
 	}
-	return andMore("Has an unknown effect because it changes "+paths[0], len(paths), "path")
+	return unknownEffect("to the path "+paths[0], len(paths), "path")
+}
+
+// unknownEffect says that the effect is unknown for the first of some apps or paths, and counts the others.
+func unknownEffect(first string, count int, noun string) string {
+	return "The effect of the change " + phrase.Join(" and ", first, countIfAny(count-1, "more "+noun)) + " is unknown"
 }
 
 // objectWords names the first object that is added or changed, or returns "".
@@ -227,6 +240,20 @@ func (e effect) subject() string {
 
 // words describes a risk other than a new image, as in "Deletes the Service shop/web" or "May delete the Service shop/web".
 func (e effect) words() string {
+	will := "will"
+	if !e.isCertain() {
+		will = "may"
+	}
+	switch e.Kind {
+	case syncrisk.Refused, syncrisk.Immutable:
+		return "The sync of " + e.app.Name + " " + will + " fail on " + e.refusedPart()
+	case syncrisk.PodSecurity:
+		return "Pod Security " + will + " reject the new pods of " + e.subjectInApp()
+	case syncrisk.LimitRange:
+		return "The cluster " + will + " reject the new pods of " + e.subjectInApp()
+	case syncrisk.Conflict:
+		return "Two apps " + will + " overwrite each other's version of " + e.subjectInApp()
+	}
 	verb, rest := e.predicate()
 	if !e.isCertain() {
 		return "May " + verb + " " + rest
@@ -234,14 +261,21 @@ func (e effect) words() string {
 	return strings.ToUpper(verb[:1]) + verb[1:] + "s " + rest
 }
 
+// refusedPart names the object at which a sync stops, and its invalid field. The API server's reason has no subject, as in
+// "must be greater than 0".
+func (e effect) refusedPart() string {
+	if field := shortField(e.Detail); field != "" && e.Kind == syncrisk.Refused {
+		return "the field " + field + " of " + e.subject()
+	}
+	return e.subject()
+}
+
 // cause returns why a sync stops or a reference breaks, or "" for another risk.
 func (e effect) cause() string {
 	switch e.Kind {
 	case syncrisk.Immutable:
 		return "an immutable field changes"
-	case syncrisk.Refused: // The API server's reason has no subject, as in "must be greater than 0".
-		return phrase.Join(": ", shortField(e.Detail), e.Reason)
-	case syncrisk.BrokenReference, syncrisk.LimitRange, syncrisk.Conflict:
+	case syncrisk.Refused, syncrisk.BrokenReference, syncrisk.LimitRange, syncrisk.Conflict:
 		return e.Reason
 	}
 	return ""
@@ -274,24 +308,16 @@ func (e effect) predicate() (verb, rest string) {
 	switch e.Kind {
 	case syncrisk.DataLoss:
 		return e.lossPredicate()
-	case syncrisk.Refused, syncrisk.Immutable:
-		return "stop", "the sync of " + e.app.Name + " at " + e.subject()
 	case syncrisk.BrokenReference:
-		return "break", "a reference of " + subject
-	case syncrisk.PodSecurity:
-		return "give", subject + " pods that Pod Security forbids"
-	case syncrisk.LimitRange:
-		return "give", subject + " pods that are not admitted"
-	case syncrisk.Conflict:
-		return "make", "two apps overwrite " + subject
+		return "break", "a reference in " + subject
 	case syncrisk.BreakingCRD:
 		return "make", "a breaking change to " + subject
 	case syncrisk.OlderDatabase:
-		return "take", subject + " back to an older version"
+		return "downgrade", subject + " to an older version"
 	case syncrisk.NewerDatabase:
-		return "take", subject + " to a version that cannot open its data"
+		return "upgrade", subject + " to a version that cannot open its data"
 	case syncrisk.LeavesNodes:
-		return "take", subject + " off nodes"
+		return "remove", subject + " from some nodes"
 	case syncrisk.Restart:
 		return "restart", subject
 	}
@@ -301,11 +327,11 @@ func (e effect) predicate() (verb, rest string) {
 func (e effect) lossPredicate() (verb, rest string) {
 	switch {
 	case e.object == nil:
-		return "delete", "the app " + e.app.Name + ", whose unknown objects may hold data"
+		return "delete", "the app " + e.app.Name + ", which may hold data"
 	case e.object.Change == manifest.Removed:
 		return "delete", e.subjectInApp() + ", with its data"
 	}
-	return "delete", "data of " + e.subjectInApp()
+	return "delete", "the data in " + e.subjectInApp()
 }
 
 // needsLook reports whether a gap of a preview is one that the reviewer can close, or one on which the effect of this change

@@ -8,7 +8,7 @@ import (
 )
 
 func TestHeadingForAnAppThatAlreadyFails(t *testing.T) {
-	failure := finding.Finding{Severity: finding.Error, Message: "bad YAML"}.WithRemark("it fails in the base too")
+	failure := finding.Finding{Severity: finding.Error, Message: "bad YAML"}.WithRemark("the app also fails without this change")
 	failed := func(name string, rendering result.Rendering, unproven ...string) result.App {
 		return result.App{Name: name, Result: result.Failed, Rendering: rendering, Unproven: unproven, Findings: []finding.Finding{failure}}
 	}

@@ -6,6 +6,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // overridesVerdict says what an upgrade does to the overrides of the apps that get another chart. It is empty for any
@@ -19,12 +20,12 @@ func (v View) overridesVerdict(apps []result.App) (g report.Group) {
 			sum.Unchecked += a.Overrides.Unchecked
 		}
 	}
-	part := func(count func(result.Overrides) int, state string) string {
+	part := func(count func(result.Overrides) int, verb string) string {
 		names := appNames(apps, func(a result.App) bool { return a.Overrides != nil && count(*a.Overrides) > 0 })
 		if names == nil {
 			return ""
 		}
-		return fmt.Sprintf("%s: %d in %s.", state, count(sum), v.list(names))
+		return fmt.Sprintf("%s %s in %s.", verb, finding.Count(count(sum), "override"), v.list(names))
 	}
 	switch fine := sum.Total - sum.Affected - sum.Unchecked; {
 	case sum.Total == 0:
@@ -34,8 +35,8 @@ func (v View) overridesVerdict(apps []result.App) (g report.Group) {
 		g.Line("Overrides: all %d have the same effect as before.", fine)
 	default:
 		g.Line("Overrides: %d of %d have the same effect as before. %s", fine, sum.Total, phrase.Join(" ",
-			part(func(o result.Overrides) int { return o.Affected }, "Need attention"),
-			part(func(o result.Overrides) int { return o.Unchecked }, "Not checked")))
+			part(func(o result.Overrides) int { return o.Affected }, "Review"),
+			part(func(o result.Overrides) int { return o.Unchecked }, "Could not check")))
 	}
 	return g
 }

@@ -34,7 +34,7 @@ func TestPreviewAsMarkdown(t *testing.T) {
 		"| App | Workload |\n|---|---|\n| shop | web, api; jobs: by hand |\n\n",
 		"<details open>\n<summary><code>db (db.yaml): data loss</code>",
 		"| App | Reason |\n|---|---|\n| wiki | plugins are not run |\n",
-		"(2 of 4 apps change, 1 not compared).\n\n4 apps: 2 changed, 1 not compared, 1 unaffected and not compared.",
+		"(2 of 4 apps change, 1 not compared).\n\n4 apps: 2 changed, 1 not compared, 1 skipped (no changed files).",
 	} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is missing:\n%s", want, got)
@@ -155,19 +155,19 @@ func TestPreviewHeading(t *testing.T) {
 		"❌ Deletes the PersistentVolumeClaim shop/web, with its data (2 of 2 apps change).": {failed("blog", false), changed(newImage, loss)},
 		"❌ Breaks the rendering of new: bad YAML (":                                         {failed("old", true), failed("new", false)},
 		"❌ Affects old, which already fails to render: bad YAML (":                          {failed("old", true)},
-		"❌ Breaks a reference of the Deployment shop/web: no ConfigMap a (": {failed("old", true),
+		"❌ Breaks a reference in the Deployment shop/web: no ConfigMap a (": {failed("old", true),
 			changed(object("Deployment", manifest.Changed, syncrisk.Risk{Kind: syncrisk.BrokenReference, Reason: "no ConfigMap a"}))},
-		"❌ May stop the sync of shop at the Job shop/web: an immutable field changes (": {
+		"❌ The sync of shop may fail on the Job shop/web: an immutable field changes (": {
 			changed(object("Job", manifest.Changed, syncrisk.Risk{Kind: syncrisk.Immutable, Condition: "if it exists"}))},
-		"⚠️ Warning for shop: the chart does not read it (":          {warned},
-		"⚠️ Has an unknown effect on shop: its chart is missing (":   {{Name: "shop", Result: result.NotCompared, Cause: result.CauseUnavailable, Reason: "its chart is missing; pass --fetch", Next: "pass --fetch"}},
-		"ℹ️ Has an unknown effect on shop: plugins are not run (":    {{Name: "shop", Result: result.NotCompared, Cause: result.CausePlugin, Reason: "plugins are not run"}},
-		"⚠️ Changes the Service shop/web (":                          {assuming(result.AssumedAPI)},
-		"ℹ️ Changes the Service shop/web (":                          {assuming(result.AssumedApplication)},
-		"✅ Deletes the Service shop/web (":                           {changed(newImage, pruned)},
-		"✅ Changes the image web:1 → 2 (":                            {changed(newImage)},
-		"✅ Adds the Service shop/web, and 1 more object (":           {changed(object("Service", manifest.Added), object("Role", manifest.Changed))},
-		"✅ Changes no object that was compared (0 of 1 app change).": {{Name: "shop", Result: result.NotCompared, Reason: "plugins are not run", Reach: result.NotReached}},
+		"⚠️ Warning for shop: the chart does not read it (":                           {warned},
+		"⚠️ The effect of the change on shop is unknown: its chart is missing (":      {{Name: "shop", Result: result.NotCompared, Cause: result.CauseUnavailable, Reason: "its chart is missing; pass --fetch", Next: "pass --fetch"}},
+		"ℹ️ The effect of the change on shop is unknown: plugins are not run (":       {{Name: "shop", Result: result.NotCompared, Cause: result.CausePlugin, Reason: "plugins are not run"}},
+		"⚠️ Changes the Service shop/web (":                                           {assuming(result.AssumedAPI)},
+		"ℹ️ Changes the Service shop/web (":                                           {assuming(result.AssumedApplication)},
+		"✅ Deletes the Service shop/web (":                                            {changed(newImage, pruned)},
+		"✅ Changes the image web:1 → 2 (":                                             {changed(newImage)},
+		"✅ Adds the Service shop/web, and 1 more object (":                            {changed(object("Service", manifest.Added), object("Role", manifest.Changed))},
+		"✅ Changes no object in the apps that could be compared (0 of 1 app change).": {{Name: "shop", Result: result.NotCompared, Reason: "plugins are not run", Reach: result.NotReached}},
 	} {
 		previewed := &result.Report{Apps: apps}
 		heading, _, _ := strings.Cut(report.Markdown(View{Page: true}.Preview(previewed)), "\n")

@@ -34,10 +34,10 @@ func riskKinds() []riskKind {
 		{syncrisk.DataLoss, "object", "pruned with data loss", "PRUNED, WITH ITS DATA", true},
 		{syncrisk.OlderDatabase, "database", "at an older version", "DATABASES THAT GO BACK TO AN OLDER VERSION", true},
 		{syncrisk.NewerDatabase, "database", "too new for its data", "DATABASES THAT CANNOT OPEN THEIR OLD DATA", true},
-		{syncrisk.Refused, "object", "refused", "THE SYNC WILL FAIL ON AN INVALID OBJECT", true},
+		{syncrisk.Refused, "object", "refused during the sync", "THE SYNC WILL FAIL ON AN INVALID OBJECT", true},
 		{syncrisk.Immutable, "object", "with a change to an immutable field", "THE SYNC WILL FAIL ON AN IMMUTABLE FIELD", true},
 		{syncrisk.BrokenReference, "object", "with a broken reference", "BROKEN REFERENCES", true},
-		{syncrisk.PodSecurity, "workload", "with forbidden pods", "POD SECURITY FORBIDS THE NEW PODS", true},
+		{syncrisk.PodSecurity, "workload", "with pods forbidden by Pod Security", "POD SECURITY FORBIDS THE NEW PODS", true},
 		{syncrisk.LimitRange, "workload", "outside a LimitRange", "A LIMITRANGE REFUSES THE NEW PODS", true},
 		{syncrisk.Conflict, "object", "in two apps", "TWO APPS OVERWRITE EACH OTHER", true},
 		{syncrisk.BreakingCRD, "CRD", "with a breaking change", "BREAKING CRD CHANGES", true},
@@ -123,7 +123,7 @@ func (kind riskKind) counts(list []risk) (parts []string) {
 		parts = append(parts, finding.Count(count-unknown, kind.noun)+" "+kind.verb)
 	}
 	if unknown > 0 {
-		parts = append(parts, finding.Count(unknown, "app")+" deleted whose objects are unknown")
+		parts = append(parts, finding.Count(unknown, "app")+" deleted (contents unknown)")
 	}
 	return parts
 }
