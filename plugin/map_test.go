@@ -180,7 +180,7 @@ func TestValidateAndDiffSeeTheSameApps(t *testing.T) {
 					checked = append(checked, a.Name)
 				}
 			}
-			if strings.Contains(out, "no known Application reads it") {
+			if strings.Contains(out, "no known Application reads this path") {
 				checked = slices.AppendSeq(checked, maps.Keys(tc.change))
 			}
 			slices.Sort(checked)
@@ -211,7 +211,7 @@ func TestGateOnAssumedApps(t *testing.T) {
 				files{"apps/local.yaml": teamApplication("web", folderSource("web")), "web/values-example.yaml": "other: 1\n"}, tc.files)
 			r := newRemoteRepo(t, all)
 			r.writeAll(t, tc.change)
-			code, want := plugin.ExitDone, "Passes --fail-on not-compared, with the assumptions below"
+			code, want := plugin.ExitDone, "Passes --fail-on not-compared if the assumptions below are correct"
 			if tc.fails {
 				code, want = plugin.ExitFinding, "Fails --fail-on not-compared"
 			}

@@ -99,7 +99,7 @@ func whyUnknown(n *graph.Node) error {
 	err := n.Broken
 	for _, in := range slices.Backward(n.Inputs) {
 		if in.HidesApps() {
-			return fmt.Errorf("its child Applications are unknown: %w", in.Hidden)
+			return fmt.Errorf("the child Applications of this app are unknown: %w", in.Hidden)
 		}
 	}
 	for _, in := range n.Inputs {

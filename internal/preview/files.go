@@ -21,7 +21,7 @@ import (
 // accountForFiles returns an entry for each changed file that an app could deploy, but that no app reads. It adds the
 // charts whose Applications are unknown, and the links that Argo CD refuses.
 func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[string]error) (entries []result.App) {
-	const advice = "no known Application reads it; pass its Application with -f, or add the path to preview.ignore in .apl.yaml"
+	const advice = "no known Application reads this path; pass the Application that does with -f, or add the path to preview.ignore in .apl.yaml"
 	l := apps.NewLedger(pairs)
 	omitted := map[graph.Omission]bool{}
 	onOtherBranch := sync.OnceValue(func() changeset.Paths { return apps.NamedForOtherBranches(pairs, l) })
@@ -39,7 +39,7 @@ func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[s
 			entries = append(entries, entry)
 		case !apps.IsUnowned(name, l):
 		case onOtherBranch().Covers(name):
-			entries = append(entries, unowned(name, "only apps that track another branch are known to read it"))
+			entries = append(entries, unowned(name, "only apps that track another branch are known to read this path"))
 		case isOmitted && omitted[omission]:
 		case isOmitted:
 			omitted[omission] = true

@@ -65,7 +65,7 @@ func (c *description) showsChangeOf(file string) bool {
 }
 
 func (c *description) noteIdleTemplates(files []string) {
-	const cause, next = "the changed lines render nothing with the assumed values", "pass the real Application with -f"
+	const cause, next = "with the values that the preview assumes, the changed lines produce no output", "pass the real Application with -f"
 	if c.Result == result.Same {
 		const few = 10
 		c.leaveOut(finding.WithNext(fmt.Errorf("%s, in %s", cause, phrase.List(files, few)), next), result.NotCompared)

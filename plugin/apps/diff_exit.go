@@ -77,7 +77,7 @@ func failOnOutcome(previewed *result.Report, failOn result.FailOn, metConditions
 	case slices.ContainsFunc(previewed.Apps, isUnknown):
 		return passes + ", but the risks are unknown for the apps that failed or were not compared."
 	case previewed.Incomplete():
-		return passes + ", with the assumptions below."
+		return passes + " if the assumptions below are correct."
 	}
 	return passes + "."
 }

@@ -32,7 +32,7 @@ func inBuiltInGroup(gvk schema.GroupVersionKind) []dryrun.Problem {
 	}
 	return []dryrun.Problem{{
 		Type: dryrun.Suspect, At: values.Path{}.Key("apiVersion"), Next: "kubectl api-resources lists the apiVersion of each kind",
-		Message: "this API group is built into Kubernetes, and has no such kind in this version",
+		Message: "this API group is built into Kubernetes, but does not have this kind in this API version",
 	}}
 }
 

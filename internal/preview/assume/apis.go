@@ -106,7 +106,7 @@ func (a APIs) Decisive(ctx context.Context, c *rendered.Comparison) (assumptions
 	if missed := a.missed(ctx, c); missed != nil {
 		versions := slices.Concat(a.present, missed)
 		if differences, _ := a.differencesWith(ctx, c, versions); showsMore(c, differences) {
-			return []result.Assumption{assumption("the cluster has "+phrase.List(missed, fewAPIs)+"; without that API, the change has a smaller effect", versions)}, versions
+			return []result.Assumption{assumption("the cluster has "+phrase.List(missed, fewAPIs)+", and the change would have a smaller effect without that API", versions)}, versions
 		}
 		assumptions = append(assumptions, assumption("the cluster lacks "+phrase.List(missed, fewAPIs)+"; with that API, the change has a different effect", versions))
 	}

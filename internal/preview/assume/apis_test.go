@@ -37,7 +37,7 @@ func TestAPIs(t *testing.T) {
 		return result.Assumption{Kind: result.AssumedAPI, Detail: detail, Flag: "--api-versions " + flag}
 	}
 	needs := func(apis, flag string) result.Assumption {
-		return result.Assumption{Kind: result.AssumedAPI, Detail: "the cluster has " + apis + "; without that API, the change has a smaller effect", Flag: "--api-versions " + flag}
+		return result.Assumption{Kind: result.AssumedAPI, Detail: "the cluster has " + apis + ", and the change would have a smaller effect without that API", Flag: "--api-versions " + flag}
 	}
 	offers := func(api string) result.Assumption {
 		detail := "the cluster has " + api + ", since the repo renders the CRD"

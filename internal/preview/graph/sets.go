@@ -31,7 +31,7 @@ func (n *Node) loadSet(ctx context.Context) {
 	}
 	apps, err := appset.GenerateForClusters(ctx, n.Side.Loader.ArgoCD, set, openRepo, n.readClusters)
 	if (len(apps) > 0 || err != nil) && n.missesMetadata() {
-		err = ClustersError("it uses the labels or annotations of its clusters, and the repo has no cluster Secret")
+		err = ClustersError("the ApplicationSet uses the labels or annotations of its clusters, and the repo has no cluster Secret")
 	}
 	duplicate, hasDuplicates := errors.AsType[*appset.DuplicateError](err)
 	if hasDuplicates {

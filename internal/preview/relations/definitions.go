@@ -75,7 +75,7 @@ func problemsOfAnswer(p *graph.Pair, o manifest.Object, answer dryrun.Answer) (p
 		if problem.Type == dryrun.Dropped || problem.At.String() == "apiVersion" {
 			condition = ""
 		}
-		reason := "with the new CRD: " + problem.Message
+		reason := "the new CRD rejects this field: " + problem.Message
 		risk := newRisk(syncrisk.Refused, problem.At, reason, problem.Next, condition)
 		problems = append(problems, Problem{Pair: p, Object: o, Risk: risk})
 	}

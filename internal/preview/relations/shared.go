@@ -159,13 +159,13 @@ func (x *index) sharedWith(ctx context.Context, p, other *graph.Pair, e syncrisk
 		} else if after == nil {
 			condition = "until " + other.Name() + " has pruned it"
 		}
-		reason := "the app " + other.Name() + " applies it too, and this app has " + syncrules.FailOnSharedOption
+		reason := "the app " + other.Name() + " also applies this object, and this app has " + syncrules.FailOnSharedOption
 		risk := newRisk(syncrisk.Refused, metadataField("name"), reason, "", condition)
 		return []Problem{{Pair: p, Object: o, Risk: risk, Blocks: "once no object is shared"}}
 	case after == nil:
 		return nil
 	}
-	message := nameOf(o.ID) + ": the app " + other.Name() + " applies it too"
+	message := nameOf(o.ID) + ": the app " + other.Name() + " also applies this object"
 	const next = "manage it in only one app, because either app can overwrite or prune it"
 	if syncrules.PolicyOf(other.After.App).FailsOnShared {
 		return []Problem{newNote(p, RuleShared, finding.Warning, message+", and its syncs will fail on "+syncrules.FailOnSharedOption, next).about(o)}
@@ -174,7 +174,7 @@ func (x *index) sharedWith(ctx context.Context, p, other *graph.Pair, e syncrisk
 		return []Problem{newNote(p, RuleShared, finding.Info, message, next).about(o)}
 	}
 	if isAdded && !x.IsValidation && !areForOtherEnvironments(p, other) {
-		reason := "the app " + other.Name() + " applies it too, with different content"
+		reason := "the app " + other.Name() + " also applies this object, with different content"
 		return []Problem{{Pair: p, Object: o, Risk: newRisk(syncrisk.Conflict, metadataField("name"), reason, next, "")}}
 	}
 	return []Problem{newNote(p, RuleShared, finding.Warning, message+", with different content", next).about(o)}

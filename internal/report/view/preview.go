@@ -218,7 +218,7 @@ func (v View) assumed(apps []result.App) report.Group {
 		v.addReason(&g, report.Distinct(same, func(u use) string { return u.app }), text)
 	}
 	if i := slices.IndexFunc(apps, func(a result.App) bool { return a.IsAssumed && a.Set == "" && a.MayBeAffected() }); i >= 0 && len(uses) > 0 {
-		v.addReason(&g, []string{apps[i].Name}, result.IgnoreAdvice("it"))
+		v.addReason(&g, []string{apps[i].Name}, result.IgnoreAdvice("this app"))
 	}
 	return g
 }
