@@ -36,12 +36,8 @@ func (u *appCheck) render(ctx context.Context) {
 	if err == nil {
 		return
 	}
-	message := "the new chart fails: " + err.Error()
-	if rest, namesChart := strings.CutPrefix(err.Error(), "the chart "); namesChart {
-		message = "the new chart " + rest
-	}
 	f := finding.Finding{Rule: "custom-breaks", Severity: finding.Error, File: u.app.Custom.Path,
-		Message: message, Next: "change the values before upgrading"}
+		Message: "the new chart fails: " + err.Error(), Next: "change the values before upgrading"}
 	_, before := u.trial(u.in.Old).Try(ctx)
 	switch {
 	case next.Incomplete() != nil:

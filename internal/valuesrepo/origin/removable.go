@@ -85,7 +85,8 @@ func (r *reader) ineffective(traced []chart.Leaf) map[string]reason {
 			case i > 0:
 				out[path] = reason{text: "it has no effect: " + describeLayer(t.Entries[0]) + " overrides it"}
 			case len(t.Entries) > 1 && values.Equal(t.Entries[1].Value, e.Value):
-				out[path] = reason{text: "it repeats " + describeLayer(t.Entries[1]), sure: e.Value != nil && e.Path.Compare(t.Path) == 0 && r.isolated(e.Path, switches)}
+				isSure := e.Value != nil && e.Path.Compare(t.Path) == 0 && r.isolated(e.Path, switches)
+				out[path] = reason{text: "the override is the same as " + describeLayer(t.Entries[1]), sure: isSure}
 			case t.Gone && len(t.Entries) == 1:
 				out[path] = reason{text: "it removes nothing"}
 			default:
