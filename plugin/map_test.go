@@ -65,7 +65,7 @@ func TestSetInAppsThatAreNotKnown(t *testing.T) {
 			files{"jobs/job.yaml": "{apiVersion: batch/v1, kind: Job, metadata: {name: job}, spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: 'job:v1'}]}}}}"},
 			"set image job/job main=job:v2 --yes", 0, "^Warning: this change may not sync.*if the app is deployed as assumed", "jobs/job.yaml",
 		},
-		"a folder of manifests": {files{"jobs/job.yaml": job}, "set image deployment/job main=job:v2", 0, "applies the folder jobs", "jobs/job.yaml"},
+		"a folder of manifests": {files{"jobs/job.yaml": job}, "set image deployment/job main=job:v2", 0, "deploys the folder jobs", "jobs/job.yaml"},
 		"an app of the set":     {nil, image + " --app web-oslo", 2, `no app "web-oslo" was found in git, but the ApplicationSet fleet may generate it`, ""},
 		"a shared base":         {nil, memory + " --app test", 0, "^OK: this changes 1 object of test", "test/kustomization.yaml"},
 		"without an overlay":    {files{"apps/test.yaml": ofBase}, memory + " --app test", 1, "also for apps of the ApplicationSet fleet", ""},

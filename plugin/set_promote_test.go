@@ -95,7 +95,7 @@ func TestPromote(t *testing.T) {
 			files: plain(webAs("web", "a.test:5000/shop:2"), webAs("web", "m.test:443/a/shop:1")),
 			want:  "^OK.*REGISTRY AND PATH STAY.* m.test:443/a/shop:2 staging has a.test:5000/shop:2", images: "m.test:443/a/shop:2",
 		},
-		"a downgrade": {files: plain(webAs("web", "shop:1.9"), webAs("web", "shop:1.10")), want: "^Warning: this takes 1 container back.*shop:1.10 -> shop:1.9", images: "shop:1.9"},
+		"a downgrade": {files: plain(webAs("web", "shop:1.9"), webAs("web", "shop:1.10")), want: "^Warning: this downgrades 1 container to an older version.*shop:1.10 -> shop:1.9", images: "shop:1.9"},
 		"containers without a partner": {
 			files: plain(webAs("web", "shop:2")+webAs("mail", "mail:1"), webAs("web", "shop:1")+webAs("bill", "bill:1")),
 			want:  "^OK.*LEFT ALONE.* prod deployment/bill main staging deployment/mail main", images: "shop:2 bill:1",

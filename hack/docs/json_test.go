@@ -119,7 +119,7 @@ func TestEveryKindIsDocumented(t *testing.T) {
 		}
 	}
 	known := []string{
-		"internal/valuesrepo/origin.Report", "internal/move/rollback.Plan", // The page shows the structs that embed these.
+		"internal/valuesrepo/origin.Report", "internal/move/rollback.Plan", "internal/move/reconcile.Plan", // The page shows the structs that embed these.
 		"internal/move/bootstrap.Plan", "internal/preview/output.ObjectList", // Their commands print Kubernetes manifests.
 		"internal/instances/api/ops.TargetRef", // It is part of a custom resource.
 	}

@@ -38,7 +38,7 @@ func TestDraft(t *testing.T) {
 		"a number becomes the string":   {object: "deploy/web", old: "pool: a", now: "pool: 1.10", want: "nodeSelector:\n  pool: \"1.10\"\n"},
 		"so does a boolean":             {object: "deploy/web", old: "pool: a", now: "pool: on # ours", want: "nodeSelector:\n  pool: \"on\"\n"},
 		"a number stays in its field":   {object: "deploy/web", old: "replicas: 2", now: "replicas: 3", want: "replicas: 3\n"},
-		"a masked field is not set":     {object: "deploy/web", old: "'***'", now: "--seed=mine", missed: "its value is a secret"},
+		"a masked field is not set":     {object: "deploy/web", old: "'***'", now: "--seed=mine", missed: "this field contains a secret"},
 		"the name says which object":    {object: "deploy/web", old: "name: web\nspec", now: "name: other\nspec", wantError: "change them back"},
 		"a Secret is never in the file": {object: "secret/web", wantError: "does not belong in git"},
 	} {

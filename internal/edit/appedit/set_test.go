@@ -68,7 +68,7 @@ func TestSet(t *testing.T) {
 		"the keys of the line are named": {words: "image deploy/web web=other:1", missed: []string{"web/templates/deployment.yaml:18 reads image.tag there"}},
 		"the schema refuses the key":     {web: "env: [{name: A}, {name: B}, {name: C}]\n", words: "env web D=d", missed: []string{"the chart's schema refuses env"}},
 		"a secret stays out of git":      {words: "env web DB_PASSWORD=" + appedit.Generated, missed: []string{"use --from-secret DB_PASSWORD=SECRET/KEY"}},
-		"a secret is not replaced":       {web: "env: [{name: DB_PASSWORD, value: " + appedit.Generated + "}]\n", words: "env web DB_PASSWORD=", missed: []string{"its value is a secret"}},
+		"a secret is not replaced":       {web: "env: [{name: DB_PASSWORD, value: " + appedit.Generated + "}]\n", words: "env web DB_PASSWORD=", missed: []string{"this field contains a secret"}},
 		"a refused app is left out": {
 			web: "resources: {limits: {memory: 1Gi}}\n", words: "resources", flags: workload.Flags{Requests: []string{"memory=2Gi"}}, keepGoing: true,
 			commands: []string{"blog/pages --set resources.requests.memory=2Gi"}, missed: []string{"the app's edit is refused"},
