@@ -13,8 +13,8 @@ import (
 
 const modulePrefix = "github.com/kubectl-apl/kubectl-apl/"
 
-// source finds the types of this module. It only parses the packages that it is asked for, which is much cheaper than
-// type-checking them and their imports.
+// source finds the types of this module. It parses each package on first use, which is much cheaper than
+// type-checking the packages and their imports.
 type source struct {
 	files    fs.FS
 	packages map[string]map[string]*declaration // by folder, and then by the name of the type

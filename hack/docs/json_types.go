@@ -107,12 +107,7 @@ func (d *describer) rows(decl *declaration, output *section) (rows []row) {
 			continue
 		}
 		if len(field.Names) == 0 {
-			embedded, err := d.source.find(decl.qualify(field.Type))
-			if err != nil || tag != "" {
-				d.problems = append(d.problems, cmp.Or(err, fmt.Errorf("%s embeds a struct with a JSON tag; name the field", decl)))
-				continue
-			}
-			for _, r := range d.rows(embedded, output) {
+			for _, r := range d.embeddedRows(decl, field.Type, tag, output) {
 				if !slices.ContainsFunc(rows, func(outer row) bool { return outer.Name == r.Name }) {
 					rows = append(rows, r)
 				}
@@ -132,6 +127,20 @@ func (d *describer) rows(decl *declaration, output *section) (rows []row) {
 	return rows
 }
 
+// embeddedRows returns the printed fields of a struct that a declaration embeds with the given JSON tag.
+func (d *describer) embeddedRows(in *declaration, expr ast.Expr, tag string, output *section) []row {
+	embedded, err := d.source.find(in.qualify(expr))
+	if err != nil {
+		d.problems = append(d.problems, err)
+		return nil
+	}
+	if tag != "" {
+		d.problems = append(d.problems, fmt.Errorf("%s embeds a struct with a JSON tag; name the field", in))
+		return nil
+	}
+	return d.rows(embedded, output)
+}
+
 // setType gives the row the JSON type of an expression in a declaration.
 func (d *describer) setType(r *row, in *declaration, expr ast.Expr, output *section) {
 	switch e := expr.(type) {
@@ -148,7 +157,8 @@ func (d *describer) setType(r *row, in *declaration, expr ast.Expr, output *sect
 		return
 	}
 	name := in.qualify(expr)
-	if r.Scalar = cmp.Or(scalarOf(bareName(expr)), scalarOf(name)); r.Scalar != "" {
+	r.Scalar = cmp.Or(scalarOf(bareName(expr)), scalarOf(name))
+	if r.Scalar != "" {
 		return
 	}
 	decl, err := d.source.find(name)
@@ -164,7 +174,8 @@ func (d *describer) setType(r *row, in *declaration, expr ast.Expr, output *sect
 		d.setType(r, decl, decl.expr, output)
 		return
 	}
-	if r.Section = d.sections[decl]; r.Section == nil {
+	r.Section = d.sections[decl]
+	if r.Section == nil {
 		r.Section = &section{decl: decl, output: output}
 		d.sections[decl] = r.Section
 		d.fill(r.Section)
