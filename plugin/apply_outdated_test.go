@@ -15,7 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 
-// laterCommit replaces a text in a file. It changes no object of the app prod if isUnrelated is true.
+// laterCommit replaces a text in a file. It changes no object in the app prod if isUnrelated is true.
 type laterCommit struct {
 	file, old, new string
 	isUnrelated    bool

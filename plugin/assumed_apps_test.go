@@ -133,7 +133,7 @@ func TestValidateWithoutApplications(t *testing.T) {
 		"a broken overlay":    {files{"blue/kustomization.yaml": "resources: [../bsae]"}, "", 1, "blue.*preview.ignore"},
 		"an invalid object":   {files{"jobs/a.yaml": strings.Replace(plainWeb, "replicas: 2", "replicas: many", 1)}, "", 1, "jobs/a.yaml"},
 		"a chart's releases":  {previewtest.Join(withHost, files{"web/values/eu.yaml": "host: eu"}), "", 0, "^PASSED.*Rendered 4 of 4 apps"},
-		"a missing value":     {withHost, "", 0, "Skipped 1 app.*Application is not in git.*app-unchecked"},
+		"a missing value":     {withHost, "", 0, "1 app could not be checked.*Application is not in git.*app-unchecked"},
 		"a broken value file": {previewtest.Join(withHost, files{"web/values/eu.yaml": "host: [eu"}), "", 1, "web/values/eu.yaml"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -63,7 +63,7 @@ func TestSetInAppsThatAreNotKnown(t *testing.T) {
 		"a file":                {files{"prod/kustomization.yaml": "resources: [../base]\nimages: [{name: shop, newTag: v1}]\n"}, image + " --file prod/kustomization.yaml", 0, "applies prod", "prod/kustomization.yaml"},
 		"its immutable field": {
 			files{"jobs/job.yaml": "{apiVersion: batch/v1, kind: Job, metadata: {name: job}, spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: 'job:v1'}]}}}}"},
-			"set image job/job main=job:v2 --yes", 0, "^Warning: this change may not sync.*if the app is deployed as assumed", "jobs/job.yaml",
+			"set image job/job main=job:v2 --yes", 0, "^Warning: this edit may not sync.*if the app is deployed with the assumed settings", "jobs/job.yaml",
 		},
 		"a folder of manifests": {files{"jobs/job.yaml": job}, "set image deployment/job main=job:v2", 0, "deploys the folder jobs", "jobs/job.yaml"},
 		"an app of the set":     {nil, image + " --app web-oslo", 2, `no app "web-oslo" was found in git, but the ApplicationSet fleet may generate it`, ""},
@@ -92,14 +92,14 @@ func TestSetInAppsThatAreNotKnown(t *testing.T) {
 		"a ConfigMap that an unknown app reads": {withSettings(inheriting), "set env deployment/web MODE=fast --app test", 0, "other workloads also read", "own/web.yaml"},
 		"unless that has its own":               {withSettings(inheriting + "---\n" + settings), "set env deployment/web MODE=fast --app test", 0, "data.MODE", "own/settings.yaml"},
 
-		"not found: a chart": {files{"apps/db.yaml": teamApplication("db", chart)}, "set replicas statefulset/db 2", 1, "charts are missing for 1 app", ""},
+		"not found: a chart": {files{"apps/db.yaml": teamApplication("db", chart)}, "set replicas statefulset/db 2", 1, "cannot search 1 app .* because charts are missing", ""},
 		"not found: a plugin": {
 			files{"apps/db.yaml": teamApplication("db", chart), "apps/mail.yaml": teamApplication("mail", folderSource("mail, plugin: {}")), "mail/a.cue": ""},
 			"set replicas deployment/mail 2", 2, "mail uses a plugin", "",
 		},
 		"not found: another URL": {
 			files{"apps/db.yaml": teamApplication("db", chart), "apps/test.yaml": teamApplication("web", "{repoURL: 'https://old.example.test/a.git', path: test}")},
-			image, 2, "pass --repo-map https://old.example.test/a.git=\\.", "",
+			image, 2, "pass --repo-map https://old.example.test/a.git=DIR", "",
 		},
 		"not found: its Application": {
 			files{"apps/db.yaml": teamApplication("db", chart), "mail/values.yaml": "replicas: 1"},
@@ -211,9 +211,9 @@ func TestGateOnAssumedApps(t *testing.T) {
 				files{"apps/local.yaml": teamApplication("web", folderSource("web")), "web/values-example.yaml": "other: 1\n"}, tc.files)
 			r := newRemoteRepo(t, all)
 			r.writeAll(t, tc.change)
-			code, want := plugin.ExitDone, "Passes --fail-on not-compared if the assumptions below are correct"
+			code, want := plugin.ExitDone, "The check passes with --fail-on=not-compared, provided that the assumptions below are correct"
 			if tc.fails {
-				code, want = plugin.ExitFinding, "Fails --fail-on not-compared"
+				code, want = plugin.ExitFinding, "The check fails because of --fail-on=not-compared"
 			}
 			r.expect(t, "diff --base HEAD --fail-on not-compared --offline", code, want)
 		})

@@ -81,7 +81,7 @@ func previewUpgrade(t *testing.T, r *platformRepo, commands string) string {
 	inClone(t, r, "ln -s "+finding.ShellQuote(os.Getenv("APL_CORE"))+` ../apl-core; mkdir ../next; git -C ../apl-core archive v6.2.1 charts/harbor | tar -x -C ../next
 		git rm -q .apl.yaml; sed -i 's/version: main/version: v6.2.0/' env/settings/otomi.yaml; git commit -qam 'Run a release'`)
 	out := inClone(t, r, strings.TrimSpace(commands)+" || [ $? = 1 ]")
-	verdict := regexp.MustCompile(`\nOverrides: all \d+ have the same effect as before.\n$`).FindString(out)
+	verdict := regexp.MustCompile(`\nAll \d+ overrides still apply.\n$`).FindString(out)
 	if verdict == "" {
 		t.Errorf("the preview does not end with the verdict:\n%s", out)
 	}

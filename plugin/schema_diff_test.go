@@ -79,7 +79,7 @@ func TestSchemaDiffOfARepository(t *testing.T) {
 	}{
 		"versions": {"two versions", []string{"wiki@1.0.0", "wiki@2.0.0", "--fail-on=breaking"}, plugin.ExitFinding, "wiki-1.0.0 to wiki-2.0.0: breaking", ""},
 		"a range":  {"the highest that it allows", []string{"wiki@1.0.0", "wiki@^1.0.0"}, plugin.ExitDone, "wiki-1.0.0 to wiki-1.5.0: compatible", ""},
-		"missing":  {"a version that is not there", []string{"wiki@1.0.0", "wiki@3.0.0"}, plugin.ExitFailed, "", "error: chart wiki of " + server.URL + " at 3.0.0: no chart"},
+		"missing":  {"a version that is not there", []string{"wiki@1.0.0", "wiki@3.0.0"}, plugin.ExitFailed, "", "error: chart wiki of " + server.URL + " at 3.0.0 was not found"},
 		"no chart": {"a chart that is not there", []string{"blog@1.0.0", "wiki@2.0.0"}, plugin.ExitFailed, "", "error: chart blog of "},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -91,7 +91,7 @@ func TestSchemaDiffOfARepository(t *testing.T) {
 	}
 	asked = 0
 	code, out, errOut := run("wiki@1.0.0", "wiki@^1.0.0", "--offline")
-	if code != plugin.ExitDone || asked > 0 || !strings.Contains(out, "wiki-1.0.0 to wiki-1.5.0: compatible") || !strings.Contains(errOut, "warning: offline: ") {
+	if code != plugin.ExitDone || asked > 0 || !strings.Contains(out, "wiki-1.0.0 to wiki-1.5.0: compatible") || !strings.Contains(errOut, "warning: using the cached copy of ") {
 		t.Errorf("offline, what was kept serves, and it is said that a range may mean something else by now: exit code %d, %d requests\n%s\n%s", code, asked, out, errOut)
 	}
 }

@@ -106,7 +106,7 @@ func TestFirstLineOfAnEdit(t *testing.T) {
 		},
 		"one that an annotation ignores": {
 			withField("name: web", "annotations: {argocd.argoproj.io/ignore-differences: 'jsonPointers: [/spec/replicas]'}"), replicas,
-			"^Warning: ignoreDifferences.*Argo CD is 3.6; with 3.2", "",
+			"^Warning: ignoreDifferences.*you run Argo CD 3.6 .an older version, such as 3.2", "",
 		},
 		"no automated sync": {files{"apps/shop.yaml": manual(plain)}, replicas, "^OK.*Next.*argocd app sync shop$", "argocd app sync shop"},
 		"nor in its owner": {

@@ -191,7 +191,7 @@ func TestEditBesideASetThatCannotBeGenerated(t *testing.T) {
 		want string
 	}{
 		"envs/{{branch}}": {1, "^Refused.*can also change fleet.*--file envs/test/web.yaml"},
-		"{{branch}}":      {0, "^Warning: the effect of this change is not fully known"},
+		"{{branch}}":      {0, "^Warning: the effect of this edit is not fully known"},
 	} {
 		set := strings.Replace(fleetOf(folderSource("'"+path+"'")), "{clusters: {selector: {matchLabels: {tier: edge}}}}", "{pullRequest: {}}", 1)
 		r := newRemoteRepo(t, map[string]string{

@@ -93,7 +93,7 @@ func TestPromote(t *testing.T) {
 		},
 		"a mirror": {
 			files: plain(webAs("web", "a.test:5000/shop:2"), webAs("web", "m.test:443/a/shop:1")),
-			want:  "^OK.*REGISTRY AND PATH STAY.* m.test:443/a/shop:2 staging has a.test:5000/shop:2", images: "m.test:443/a/shop:2",
+			want:  "^OK.*CHECK THAT THESE IMAGES EXIST.* m.test:443/a/shop:2 staging has a.test:5000/shop:2", images: "m.test:443/a/shop:2",
 		},
 		"a downgrade": {files: plain(webAs("web", "shop:1.9"), webAs("web", "shop:1.10")), want: "^Warning: this downgrades 1 container to an older version.*shop:1.10 -> shop:1.9", images: "shop:1.9"},
 		"containers without a partner": {
@@ -135,7 +135,7 @@ func TestPromote(t *testing.T) {
 		"a chart in a kustomization": {files: with(inKustomization("staging", "tag: '2'\n"), inKustomization("prod", "tag: '1'\n")), want: "^OK", images: "shop:2"},
 		"an assumed source": {
 			files: with(overlays(webAs("web", "shop:1"), "", ""), files{"envs/dev/kustomization.yaml": "resources: [../../base]\nimages: [{name: shop, newTag: '2'}]\n"}),
-			args:  "prod --from envs/dev", want: "^OK.*envs/dev are read from git. Its Application is not in git", images: "shop:2",
+			args:  "prod --from envs/dev", want: "^OK.*envs/dev are read from git.* the Application is not in git", images: "shop:2",
 		},
 		"several targets, and the source among them": {
 			files: with(plain(webAs("web", "shop:2"), webAs("web", "shop:1")), files{"edge/all.yaml": webAs("web", "shop:0"), "apps/edge.yaml": teamApplication("edge", folderSource("edge"))}),
@@ -155,17 +155,17 @@ func TestPromote(t *testing.T) {
 			args:  promote + " --keep-going", code: 1, want: "^Incomplete", images: "shop:1 db:2",
 		},
 		"a partner without a tag":     {files: plain(webAs("web", "shop"), webAs("web", "shop:1")), code: 1, want: "^Refused.*without a valid tag"},
-		"a key that sets another too": {files: charts(extra, "tag: '2'", "tag: '1'\nbill: true"), code: 1, want: "^Refused.*wrong tag to main in deployment/bill"},
+		"a key that sets another too": {files: charts(extra, "tag: '2'", "tag: '1'\nbill: true"), code: 1, want: "^Refused.*shares its image setting with main in deployment/bill"},
 		"also in a kustomization": {
-			files: with(inKustomization("staging", "tag: '2'\n"), inKustomization("prod", "tag: '1'\nbill: true\n")), code: 1, want: "^Refused.*wrong tag to main in deployment/bill",
+			files: with(inKustomization("staging", "tag: '2'\n"), inKustomization("prod", "tag: '1'\nbill: true\n")), code: 1, want: "^Refused.*shares its image setting with main in deployment/bill",
 		},
 		"an entry that sets a container which is to stay": {
-			files: withEntry("shop:3", "shop:2"), code: 1, want: "^Refused.*wrong tag to main in deployment/job",
+			files: withEntry("shop:3", "shop:2"), code: 1, want: "^Refused.*shares its image setting with main in deployment/job",
 		},
 		"an entry for two tags": {
-			files: withEntry("shop:3", "shop:4"), code: 1, want: "^Refused.*wrong tag to main in deployment/",
+			files: withEntry("shop:3", "shop:4"), code: 1, want: "^Refused.*shares its image setting with main in deployment/",
 		},
-		"a key for two tags": {files: charts(ownTag, "tag: '2'\njobTag: '3'", "tag: '1'"), code: 1, want: "^Refused.*each needs its own key"},
+		"a key for two tags": {files: charts(ownTag, "tag: '2'\njobTag: '3'", "tag: '1'"), code: 1, want: "^Refused.*so they cannot have different tags"},
 		"a tag that is a secret": {
 			files: charts(webAs("web", "shop:{{ .Values.word }}")+"---\napiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData: {token: {{ quote .Values.word }} }\n", "word: "+generated, "word: '1'"),
 			code:  1, want: "^Refused.*whose tag is a secret value of staging",

@@ -62,8 +62,8 @@ func plainChanges() map[string]plainChange {
 	return map[string]plainChange{
 		"secret":   {files{"shop/login.yaml": login}, "shop/login.yaml", "5", "values-secret", "❌ Error in `shop/login.yaml:5"},
 		"replicas": {files{"shop/web.yaml": fmt.Sprintf(plainDeployment, "two")}, "shop/web.yaml", "5", "object-refused", "❌ The sync of shop will fail on the "},
-		"sound":    {change: files{"shop/web.yaml": fmt.Sprintf(plainDeployment, "2")}, heading: "✅ Changes the Deployment shop/web"},
-		"claim":    {change: files{"shop/claim.yaml": "# It is gone.\n"}, heading: "❌ May delete the PersistentVolumeClaim shop/data, with its data"},
+		"sound":    {change: files{"shop/web.yaml": fmt.Sprintf(plainDeployment, "2")}, heading: "✅ This change updates the Deployment shop/web"},
+		"claim":    {change: files{"shop/claim.yaml": "# It is gone.\n"}, heading: "❌ This change may delete the PersistentVolumeClaim shop/data with its data"},
 	}
 }
 
@@ -73,7 +73,7 @@ func (c plainChange) checkComment(t *testing.T, body string) {
 	t.Helper()
 	const oldFindings = "<details><summary>1 finding was there before this change</summary>"
 	main, old, _ := strings.Cut(body, oldFindings)
-	contains(t, main, "### "+c.heading, "(1 of 1 app changes).\n\n1 app: 1 changed.")
+	contains(t, main, "### "+c.heading, ".\n\n1 app: 1 changed.")
 	contains(t, old, "shop/service.yaml:5")
 	lacks(t, main, "service.yaml")
 	lacks(t, body, secret)

@@ -174,7 +174,7 @@ func TestActionOnGitea(t *testing.T) {
 	contains(t, updated(push("change", files{"env/prod.yaml": "motto: two\n"})), `"zero" → "two"`)
 
 	body = updated(push("change", files{"env/prod.yaml": "motto: zero\n"}))
-	contains(t, body, "### ✅ Changes no object (0 of 1 app change).")
+	contains(t, body, "### ✅ Nothing changes in the rendered objects.")
 	lacks(t, body, "motto")
 	if mentions := string(g.as("planted", "GET", "/repos/issues/search?mentioned=true", nil)); strings.TrimSpace(mentions) != "[]" {
 		t.Errorf("the comment has mentioned a user: %s", mentions)

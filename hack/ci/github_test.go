@@ -213,7 +213,7 @@ func TestActionCases(t *testing.T) {
 		"diff fails": {prepare: func(j *job) { j.inputs["diff-args"] = "no-such-app" },
 			fails: true, commands: []string{"::error " + own + "diff could not"}, summary: "No preview", comment: "No preview"},
 		"fail-on lets a change pass": {prepare: func(j *job) { j.inputs["fail-on"] = "data-loss, failed" },
-			summary: "1 changed", comment: "Passes --fail-on data-loss,failed."},
+			summary: "1 changed", comment: "The check passes with --fail-on=data-loss,failed."},
 		"fail-on has no difference to judge": {prepare: func(j *job) { j.inputs["fail-on"], j.inputs["diff-args"] = "data-loss", "docs/wiki" },
 			summary: "1 unchanged"},
 		"fail-on blocks": {prepare: func(j *job) { j.inputs = files{"args": "--offline", "validate": "false", "fail-on": "not-compared"} },

@@ -122,7 +122,7 @@ func TestGitLabComment(t *testing.T) {
 
 	push(motto(`'a&b=c+d \" {}'`), 0, "APL_FAIL_ON=data-loss")
 	own := last(1)
-	contains(t, own, "1 changed", "a&b=c+d", "Passes --fail-on data-loss")
+	contains(t, own, "1 changed", "a&b=c+d", "The check passes with --fail-on=data-loss")
 
 	// Before it come a page that looks short, a person's copy, and a quote by another job.
 	api.notes = nil

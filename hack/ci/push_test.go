@@ -45,11 +45,11 @@ func TestPush(t *testing.T) {
 		code          int
 		says          string
 	}{
-		"a sound change passes, despite the old error":  {before: start, after: sound, isOffline: true, says: "Changes the Deployment shop/web"},
+		"a sound change passes, despite the old error":  {before: start, after: sound, isOffline: true, says: "This change updates the Deployment shop/web"},
 		"a secret in an earlier commit, shallow":        {before: start, after: leak, depth: 1, code: 1, says: "shop/login.yaml"},
 		"a loss of data":                                {before: start, after: loss, code: 1, says: "loses data"},
 		"a shallow clone that cannot fetch":             {before: start, after: sound, depth: 2, isOffline: true, code: 2, says: "the commit before the push is not in this clone"},
-		"a new branch has only its own commits":         {before: zero, after: sound, branch: "new", isOffline: true, says: "Changes the Deployment shop/web"},
+		"a new branch has only its own commits":         {before: zero, after: sound, branch: "new", isOffline: true, says: "This change updates the Deployment shop/web"},
 		"a new branch with a secret, shallow":           {before: zero, after: leak, branch: "new", depth: 1, code: 1, says: "shop/login.yaml"},
 		"a new branch that cannot fetch":                {before: zero, after: sound, branch: "new", depth: 1, isOffline: true, code: 2, says: "cannot be fetched"},
 		"a new branch without common history":           {before: zero, after: rewritten, branch: "new", code: 1, says: oldPlace},

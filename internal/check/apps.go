@@ -35,7 +35,7 @@ func copiedManaged(units []*unit) (out []finding.Finding) {
 			first[u.release] = file
 		default:
 			out = append(out, finding.Finding{Rule: RuleEdited, Severity: finding.Warning, App: u.id.String(), File: file, Line: 1, Column: 1,
-				Message: "this file and " + first[u.release] + " were both generated for the same release, so one is a copy of the other",
+				Message: "this file and " + first[u.release] + " name the same Helm release in their headers; one of them was probably copied from another app",
 				Next:    "run " + finding.Command("kubectl apl reconcile")})
 		}
 	}

@@ -54,7 +54,7 @@ func (r *run) checkOrphans(context.Context) error {
 func orphanValues(id app.ID, file string, platformLacksApp bool) finding.Finding {
 	f := finding.Finding{Rule: RuleOrphanValues, Severity: finding.Warning, App: id.String(), File: file,
 		Message: "no Application reads these values: " + layout.ApplicationFile(id) + " not found",
-		Next: "run " + finding.Command("kubectl apl migrate", id.String()) + " to create it; if the app is not live, run " +
+		Next: "if the app runs in the cluster, create the file with " + finding.Command("kubectl apl migrate", id.String()) + "; otherwise, run " +
 			finding.Command("kubectl apl reconcile") + "; or remove the values folder"}
 	if platformLacksApp {
 		f.Message = "no Application reads these values, and the platform has no such app"

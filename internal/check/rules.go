@@ -136,7 +136,7 @@ func Rules() []finding.Rule {
 		{ID: RuleOrder, Severity: e, Summary: "valueFiles is not exactly the managed file, then the custom file"},
 		{ID: cause.RuleDropped, Severity: w, Summary: "a custom value renders a field that the API server does not know"},
 		{ID: RuleParse, Severity: e, Summary: "Helm cannot parse a values file, or misreads it"},
-		{ID: cause.RuleRefused, Severity: e, Summary: "a custom value makes the API server refuse an object"},
+		{ID: cause.RuleRefused, Severity: e, Summary: "the API server would refuse an object with your value"},
 		{ID: ruleRender, Severity: e, Summary: "the chart does not render with the values"},
 		{ID: RuleSchema, Severity: e, Summary: "the values do not match the chart's schema"},
 		{ID: RuleSecret, Severity: e, Summary: "a values file contains a plaintext secret"},

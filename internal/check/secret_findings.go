@@ -10,15 +10,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// secretFindings assigns findings of package scan to the given rule. It prefixes each message with the detector's rule,
-// because an exception must name that rule. The scope is the "app:" or "file:" field of the suggested exception. The
+// secretFindings assigns findings of package scan to the given rule. Each message names the detector's rule, because
+// an exception must name that rule. The scope is the "app:" or "file:" field of the suggested exception. The
 // integer argument is the number of lines in the file before the scanned document.
 func secretFindings(rule, file, scope string, above int, list []finding.Finding) []finding.Finding {
 	for i := range list {
 		f := &list[i]
 		f.Secret.Rule = f.Rule
-		f.Message = "(" + f.Rule + ") " + f.Message
 		if f.File != layout.ConfigFile { // findings about accepted secrets keep pointing at .apl.yaml
+			f.Message = secret.NameRule(f.Message, f.Rule)
 			if f.File = file; f.Line > 0 {
 				f.Line += above
 			}

@@ -108,14 +108,14 @@ func (r *run) unknownApps(apps *settings.Apps) []finding.Finding {
 			out[len(out)-1].Message += "; other unknown entries are omitted"
 			break
 		}
-		const message = "no platform release uses this app's settings"
+		const message = "the platform has no app that uses these settings"
 		switch near := phrase.Nearest(name, known); {
 		case slices.Contains(former, name):
 			add(finding.Info, name, nil, message+": the platform dropped the app", "remove them")
 		case near != "" && !slices.Contains(names, near):
 			add(finding.Warning, name, nil, message, finding.Prose("did you mean "+near+"?"))
 		default:
-			add(finding.Warning, name, nil, message, "remove them if the app is gone")
+			add(finding.Warning, name, nil, message, "remove these settings if the app is gone")
 		}
 	}
 	return out

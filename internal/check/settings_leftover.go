@@ -44,7 +44,7 @@ func (r *run) leftover(apps *settings.Apps, text []byte, files []string) []findi
 	case file != "":
 		where = fmt.Sprintf("%s:%d", file, line)
 	}
-	f.Message = "differs from " + where
+	f.Message = "apps.yaml differs from " + where
 	if n := len(compared.Differences); n >= maxLeftover {
 		f.Message += fmt.Sprintf(" (at least %d differences)", n)
 	} else if n > 1 {
@@ -57,7 +57,7 @@ func (r *run) leftover(apps *settings.Apps, text []byte, files []string) []findi
 	f.Severity = finding.Warning
 	f.Next = "make apps.yaml and env/apps match, or choose which one to keep with " + finding.Command("kubectl apl settings migrate")
 	if compared.Edited {
-		f.Message += "; cannot tell which file is newer"
+		f.Message += "; cannot tell which of the two is newer"
 	} else {
 		f.Message += "; " + layout.AppsDir + " is newer, and a platform that reads apps.yaml misses the change"
 	}

@@ -88,8 +88,8 @@ func (c *valueCheck) read(file string, there bool) *values.Document {
 		c.unit.release = inputs.Release
 	} else if inputs.Release != "" {
 		c.add(RuleEdited, finding.Warning, finding.Finding{File: file, Line: 1, Column: 1,
-			Message: "this file is a copy of a managed file, so it blocks the platform's updates to these values",
-			Next:    "keep only your overrides, and remove the header"})
+			Message: "this file is a copy of values.managed.yaml, so it overrides every value and blocks the platform's updates",
+			Next:    "keep only your overrides, and remove the comment at the top of the file"})
 	}
 	return c.text(file, text)
 }
@@ -141,17 +141,17 @@ func (c *valueCheck) edited(file string, text []byte) {
 		return
 	}
 	f := finding.Finding{File: file, Column: 1, Line: bytes.Count(text, []byte("\n")) - bytes.Count(body, []byte("\n")),
-		Message: "edited by hand: the content does not match its digest",
+		Message: "the file was edited by hand, because it does not match the checksum in its header",
 		Next:    finding.Prose("put overrides in "+layout.CustomFile(c.unit.id)+", then run ") + finding.Command("kubectl apl reconcile")}
 	if f.Line == 0 {
-		f.Line, f.Message = 1, "the digest comment is missing from the managed file"
+		f.Line, f.Message = 1, "the header comment with the file's checksum is missing"
 	}
 	c.add(RuleEdited, finding.Error, f)
 }
 
 // unreadable reports why Helm cannot parse a file, which stops Argo CD from syncing the app.
 func (c *valueCheck) unreadable(file string, err error) {
-	f := valuesinput.Unreadable(err, "fix the file: Argo CD cannot render the app")
+	f := valuesinput.Unreadable(err, "correct the file; until you do, Argo CD cannot render the app")
 	if file == layout.ManagedFile(c.unit.id) {
 		f.Next = "run " + finding.Command("kubectl apl reconcile") + ": Argo CD cannot render the app"
 	}

@@ -54,12 +54,12 @@ func TestSchemaCases(t *testing.T) {
 		want   []said
 	}{
 		"D1Alone":    {"nobody injects global into a chart on its own", web("", "size: 1\n", "size: 0", closed), nil},
-		"D1Subchart": {"as a subchart it is refused, as by Helm, with the reason", web("", "db: {size: 1}\n", "x: 1", "").subchart("db", "size: 0", closed, ""), []said{{check.RuleSchema, e, chartAt, "db.global", []string{"unknown key", `allow "global" in the schema`, "disable the subchart"}}}},
+		"D1Subchart": {"as a subchart it is refused, as by Helm, with the reason", web("", "db: {size: 1}\n", "x: 1", "").subchart("db", "size: 0", closed, ""), []said{{check.RuleSchema, e, chartAt, "db.global", []string{"does not allow this key", `allow "global" in the schema`, "disable the subchart"}}}},
 		"D1Names":    {"so it is where the schema has rules for names", web("", "db: {size: 1}\n", "x: 1", "").subchart("db", "size: 0", draft7+`"propertyNames":{"pattern":"^s"}}`, ""), []said{{check.RuleSchema, e, chartAt, "db.global", []string{"invalid key name", `allow "global" in the schema`, "disable the subchart"}}}},
-		"D1Parent":   {"nor does its parent's know the subchart", web("", "", "size: 1", closed).subchart("db", "size: 0", "", ""), []said{{check.RuleSchema, e, chartAt, "db", []string{"unknown key", "disable the subchart"}}}},
+		"D1Parent":   {"nor does its parent's know the subchart", web("", "", "size: 1", closed).subchart("db", "size: 0", "", ""), []said{{check.RuleSchema, e, chartAt, "db", []string{"does not allow this key", "disable the subchart"}}}},
 		"Name":       {"a key's name is wrong, not its value", web("", "size: 1\ntype: 1\n", "", draft7+`"propertyNames":{"pattern":"^s"}}`), []said{{check.RuleSchema, e, "2:1", "type", []string{"invalid key name", "check the name in the chart's values.yaml"}}}},
 		"D11Items":   {"an item has no name", web("", "l: [a, b]\n", "", `{"properties":{"l":{"prefixItems":[{}],"unevaluatedItems":false}}}`), []said{{check.RuleSchema, e, "1:8", "l[1]", []string{"not allowed here", "fix or remove the value"}}}},
-		"Switch":     {"a subchart whose schema forbids the key of its own condition", web("", "db: {enabled: true}\n", "x: 1", "").subchart("db", "size: 0", draft7+`"additionalProperties":false,"properties":{"size":{},"global":{}}}`, "db.enabled"), []said{{check.RuleSchema, e, "1:6", "db.enabled", []string{"unknown key", "allow this condition key", "maintainers"}}}},
+		"Switch":     {"a subchart whose schema forbids the key of its own condition", web("", "db: {enabled: true}\n", "x: 1", "").subchart("db", "size: 0", draft7+`"additionalProperties":false,"properties":{"size":{},"global":{}}}`, "db.enabled"), []said{{check.RuleSchema, e, "1:6", "db.enabled", []string{"does not allow this key", "allow this condition key", "maintainers"}}}},
 		"SwitchOff":  {"what is off is not judged", web("", "db: {enabled: false}\n", "x: 1", "").subchart("db", "size: 0", closed, "db.enabled"), nil},
 		"Deleted":    {"a null that takes away what the chart has", web("", "db:\n  host: null\n", "db: {host: a}", draft7+`"properties":{"db":{"required":["host"]}}}`), []said{{check.RuleSchema, e, "2:3", "db", []string{`missing required key "host"`, "null removes the chart's default"}}}},
 		"Quotes":     {"text that Helm reads as something else", web("", "tag: 1.10\nmode: yes\n", "", draft7+`"properties":{"tag":{"type":"string"},"mode":{"type":["string","null"]}}}`), []said{{check.RuleSchema, e, "1:1", "tag", []string{"expected string, but got number", "put it in quotes"}}, {check.RuleSchema, e, "2:1", "mode", []string{"expected string or null, but got boolean", "put it in quotes"}}}},
@@ -125,13 +125,13 @@ func TestSecretCases(t *testing.T) {
 		"E1": {"names of secrets are none", "auth:\n  existingSecret: db-login\n  passwordSecretKey: password\n  secretName: shop-tls\npullSecrets: [{name: regcred}]\n" +
 			"env:\n- name: DB_PASSWORD\n  valueFrom: {secretKeyRef: {name: db, key: password}}\n- {name: TOKEN_URL, value: https://login.example.test/token}\nserviceAccountToken: true\npasswordMinLength: 12\ntokenTTL: 3600s\n", nil},
 		"E3": {"a Secret is one in any order and as text", "extra:\n- |\n  stringData: {p: warm}\n  metadata: {name: z}\n  kind: Secret\n  apiVersion: v1\n- data: {a: d2FybS1rZXR0bGU=}\n  kind: Secret\n",
-			[]said{{check.RuleSecret, e, "2:3", "extra[0]#stringData.p", []string{"(secret-object) ", `path: "extra[0]#stringData.p"`}}, {check.RuleSecret, e, "7:10", "extra[1].data.a", []string{"(secret-object) "}}}},
-		"E5": {"a private key is one, a certificate none", "ca: |\n" + certificate + "key: |\n" + key, []said{{check.RuleSecret, e, "5:1", "key", []string{"(secret-private-key) "}}}},
+			[]said{{check.RuleSecret, e, "2:3", "extra[0]#stringData.p", []string{"found by the rule secret-object", `path: "extra[0]#stringData.p"`}}, {check.RuleSecret, e, "7:10", "extra[1].data.a", []string{"found by the rule secret-object"}}}},
+		"E5": {"a private key is one, a certificate none", "ca: |\n" + certificate + "key: |\n" + key, []said{{check.RuleSecret, e, "5:1", "key", []string{"found by the rule secret-private-key"}}}},
 		"E7": {"arguments, and pairs of name and value", "args: [\"--db-user=app\", \"--db-password=Xw31kjQ0\"]\nextraEnv:\n- {name: REGISTRY_PASSWORD, value: HB064HiIjHGb3CXlMaXZjljENUhJdv}\n- {name: PASSWORD_FILE, value: /run/secrets/db}\njavaOpts: -Djavax.net.ssl.keyStorePassword=changeit\n",
-			[]said{{check.RuleSecret, e, "1:25", "args[1]", []string{"(secret-argument) "}}, {check.RuleSecret, e, "3:29", "extraEnv[0].value", []string{"(secret-named-env) "}},
+			[]said{{check.RuleSecret, e, "1:25", "args[1]", []string{"found by the rule secret-argument"}}, {check.RuleSecret, e, "3:29", "extraEnv[0].value", []string{"found by the rule secret-named-env"}},
 				{check.RuleSecret, w, "5:1", "javaOpts", []string{"well-known default", "or add an exception under secrets: in .apl.yaml: - {app: shop/web, "}}}},
 		"E9": {"paths, templates and placeholders are none, a weak password is one", "pwFile: /run/secrets/root\npassword: \"{{ .Values.global.pw }}\"\nadminPassword: \"\"\nsecret: CHANGE_ME\napiKey: ${API_KEY}\nvault: ref+vault://kv/web#/pw\ndb: {password: CHANGE_ME_9f3k2}\n",
-			[]said{{check.RuleSecret, i, "4:1", "secret", []string{"(placeholder)"}}, {check.RuleSecret, e, "7:6", "db.password", []string{"(secret-named-key) "}}}},
+			[]said{{check.RuleSecret, i, "4:1", "secret", []string{"(probably a placeholder)"}}, {check.RuleSecret, e, "7:6", "db.password", []string{"found by the rule secret-named-key"}}}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			hold(t, tc.reason, tc.want, web("", tc.custom, "", "").run(t, check.Options{}, check.RuleSecret, check.RuleParse))

@@ -37,7 +37,7 @@ func (c *valueCheck) chart(ctx context.Context, managed, custom *values.Document
 	c.dependencies(source)
 	if note := loaded.Note(); note != "" && !fetch.IsExactVersion(source.TargetRevision) { // Such a tag rarely moves.
 		f := c.atChart(source)
-		f.Message, f.Next = "the chart may be out of date: "+note, "pass --fetch"
+		f.Message, f.Next = note+", which may be out of date", "pass --fetch"
 		c.add(RuleChart, finding.Warning, f)
 	}
 	if !c.unit.managed || !c.unit.custom {

@@ -36,7 +36,7 @@ func (l *keyFindings) unknown(tree, managed map[string]any, at known, path value
 			if l.count < maxListed { // keyHint is slow, so call it only for listed findings
 				next = keyHint(key, tree[key], append(at.names(), values.Keys(managed, nil)...))
 			}
-			l.addKey(path.Key(key), "unknown key: not in the chart's defaults or schema", finding.Prose(next))
+			l.addKey(path.Key(key), "this key is not in the chart's defaults or schema", finding.Prose(next))
 		}
 		if m, isMap := tree[key].(map[string]any); isMap && ok {
 			theirs, _ := set.(map[string]any)

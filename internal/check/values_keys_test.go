@@ -18,7 +18,7 @@ func TestUnknownKeys(t *testing.T) {
 			next = "check the name in the chart's values.yaml, or remove it"
 		}
 		return finding.Finding{Rule: check.RuleUnknownKey, Severity: finding.Warning, App: "shop/web", File: customFile, Line: line, Column: column, Path: path,
-			Message: "unknown key: not in the chart's defaults or schema", Next: finding.Prose(next)}
+			Message: "this key is not in the chart's defaults or schema", Next: finding.Prose(next)}
 	}
 	for name, tc := range map[string]struct {
 		reason string
@@ -34,7 +34,7 @@ func TestUnknownKeys(t *testing.T) {
 		"None":    {reason: "a chart without defaults takes anything", repo: web("", "a: 1\n", "", "")},
 		"Schema":  {reason: "the schema can know more than the defaults", repo: web("", "a: 1\nm: {s: 1, t: 1}\nxs: {any: {p: 1}}\n", "b: 0\nm: {k: 1}\n", `{"properties":{"a":{},"m":{"properties":{"s":{}}},"xs":{"additionalProperties":{"properties":{"p":{}}}}}}`), want: []finding.Finding{unknown(2, 11, "m.t", "")}},
 		"Refused": {reason: "what the schema refuses is told once", repo: web("", "zzzz: 1\n", "a: 0\n", `{"properties":{"a":{}},"additionalProperties":false}`), want: []finding.Finding{{Rule: check.RuleSchema,
-			Severity: finding.Error, App: "shop/web", File: customFile, Line: 1, Column: 1, Path: "zzzz", Message: "unknown key: not allowed by the schema", Next: "check the name in the chart's values.yaml, or remove it"}}},
+			Severity: finding.Error, App: "shop/web", File: customFile, Line: 1, Column: 1, Path: "zzzz", Message: "the schema does not allow this key", Next: "check the name in the chart's values.yaml, or remove it"}}},
 		"Free":     {reason: "a map of which the schema says no keys", repo: web("", "m: {t: 1}\n", "m: {k: 1}\n", `{"properties":{"m":{"type":"object"}}}`)},
 		"Managed":  {reason: "managed is the platform's business", repo: web("zzzz: 1\n", "a: 1\n", "a: 0\n", "")},
 		"Both":     {reason: "a key that the platform sets too has a meaning, and so has its name", repo: web("m: {zzzz: 1, server.insecure: true}\n", "m: {zzzz: 2, server: {insecure: 1}}\n", "m: {a: 0}\n", ""), want: []finding.Finding{unknown(1, 14, "m.server", `write it as one key, "server.insecure"; with --set, escape each dot as \.`)}},
@@ -74,7 +74,7 @@ func TestShadowed(t *testing.T) {
 		return finding.Finding{Rule: check.RuleShadowed, Severity: finding.Info, App: "shop/web", File: customFile, Line: line, Column: column, Path: path, Message: message, Next: finding.Prose(next)}
 	}
 	at := func(line int) string {
-		return fmt.Sprintf(" the managed value (values.managed.yaml:%d)", headLines+line)
+		return fmt.Sprintf(" the value that the platform sets (values.managed.yaml:%d)", headLines+line)
 	}
 	for name, tc := range map[string]struct {
 		reason, managed, custom string

@@ -140,7 +140,7 @@ func (j *schemaCheck) violation(v schema.Violation, top chart.Part, lowest int) 
 	f := j.place(lowest, top, append(slices.Clone(v.Near), v.Path))
 	f.Path, f.Message, f.Next = j.check.run.safePath(v.Path), v.Message, v.Next
 	if lowest == 0 {
-		f.Message = "invalid chart default: " + v.Message
+		f.Message = "the chart's default values do not match its schema: " + v.Message
 	}
 	if lowest < 0 {
 		if j.check.refused == nil {

@@ -34,7 +34,7 @@ func (l *keyFindings) types(tree map[string]any, at known, parent values.Path) {
 			m, _ := value.(map[string]any)
 			l.types(m, below, path)
 		case defaultSetsType && !kubefields.BothQuantities(path, value, def) && !l.check.refused[path.String()]:
-			l.addKey(path, fmt.Sprintf("%s, but the chart's default is %s", got, want),
+			l.addKey(path, fmt.Sprintf("the value is %s, but the chart's default is %s", got, want),
 				finding.Prose("use "+want+", unless the chart accepts both"))
 		}
 	}

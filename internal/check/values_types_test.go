@@ -49,7 +49,7 @@ func TestTypeNoteCanBeRaised(t *testing.T) {
 		r := web("", "a:\n  b: x\n", "a: {b: 1}", "")
 		r.config = config
 		want := []finding.Finding{{Rule: "values-type", Severity: severity, App: "shop/web", File: customFile, Line: 2, Column: 3, Path: "a.b",
-			Message: "a string, but the chart's default is a number", Next: "use a number, unless the chart accepts both"}}
+			Message: "the value is a string, but the chart's default is a number", Next: "use a number, unless the chart accepts both"}}
 		if diff := cmp.Diff(want, r.run(t, check.Options{}, "values-type")); diff != "" {
 			t.Errorf("%q: -want +got:\n%s", config, diff)
 		}

@@ -81,7 +81,7 @@ func (p *objectPlanner) refuseMovedApps(sources []publish.Source) error {
 		if inGit || isLive && live.HasSources() {
 			s.Findings = []finding.Finding{{Rule: "artifact-moved-as-app", Severity: finding.Error, App: s.Release.String(),
 				Message: "the release has moved to git as an app, so its resources would have two owners",
-				Next:    "take it back first: " + artifactapps.TakeBack()}}
+				Next:    "roll it back first: " + artifactapps.TakeBack()}}
 		}
 	}
 	return nil

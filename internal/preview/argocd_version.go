@@ -168,7 +168,7 @@ func withAssumedVersion(compare func(argoversion.Version) (*result.Report, error
 func assumeVersion(report, older *result.Report) {
 	assumption := result.Assumption{
 		Kind: result.AssumedArgoCD, Flag: "--argocd-version VERSION",
-		Detail: fmt.Sprintf("Argo CD is %s; with %s, the change has a different effect", argoversion.Reference, argoversion.Oldest),
+		Detail: fmt.Sprintf("you run Argo CD %s (an older version, such as %s, gives a different result)", argoversion.Reference, argoversion.Oldest),
 	}
 	effects, olderEffects := effectsByEntry(report), effectsByEntry(older)
 	for i, a := range report.Apps {

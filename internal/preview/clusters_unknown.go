@@ -3,6 +3,7 @@ package preview
 import (
 	"errors"
 	"slices"
+	"strconv"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
@@ -24,7 +25,7 @@ func unreadCluster(apps *graph.Graph, comparisons []*rendered.Comparison) string
 		before := clusterObjects(c.Before.Texts)
 		after := clusterObjects(c.After.Texts)
 		if hasUnread(apps, apps.Base, before, after) || hasUnread(apps, apps.Work, after, before) {
-			return "the app " + c.Pair.Name() + " changes a cluster whose Secret is not a plain manifest"
+			return "the change edits a generated or encrypted cluster Secret in the app " + strconv.Quote(c.Pair.Name())
 		}
 	}
 	return ""

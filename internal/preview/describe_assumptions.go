@@ -27,7 +27,7 @@ func (c *description) stateAssumptions() {
 		}
 	}
 	if c.Pair.IsPassedOver() && c.Reason == "" {
-		detail := "the preview assumes that something outside git applies " + c.Pair.Root().Node().File + ", because no app in git applies that file"
+		detail := "something outside git applies " + c.Pair.Root().Node().File + ", because no app in git applies that file"
 		c.Assume(result.Assumption{Kind: result.AssumedApplication, Detail: detail})
 	}
 	c.assumeBuildOptions()
@@ -55,7 +55,7 @@ func (c *description) stateDoubt() {
 	}
 	for i, f := range c.Findings {
 		if f.Severity == finding.Error {
-			c.Findings[i].Message += " (" + result.IfDeployed + ")"
+			c.Findings[i].Message += result.GuessedSettings
 		}
 	}
 }

@@ -70,7 +70,7 @@ func unrendered(found *assume.Map, p *graph.Pair, shown witnesses, detector *sec
 		entry.Cause = result.CauseUnavailable
 		entry.IsUnavailable = true
 		url = argocd.RedactURL(url)
-		cause := errors.New(url + " matches no remote of this clone, but the app's files changed here")
+		cause := errors.New("the app's files changed here, but its repoURL " + url + " is not a remote of this clone")
 		entry.SetReason(finding.WithNext(cause, finding.Advicef("pass --repo-map %s=. if that URL is this repo", url)))
 		return entry, true
 	}
@@ -99,7 +99,7 @@ func whyUnknown(n *graph.Node) error {
 	err := n.Broken
 	for _, in := range slices.Backward(n.Inputs) {
 		if in.HidesApps() {
-			return fmt.Errorf("the child Applications of this app are unknown: %w", in.Hidden)
+			return fmt.Errorf("its child Applications cannot be listed, because %w", in.Hidden)
 		}
 	}
 	for _, in := range n.Inputs {

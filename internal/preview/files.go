@@ -21,7 +21,7 @@ import (
 // accountForFiles returns an entry for each changed file that an app could deploy, but that no app reads. It adds the
 // charts whose Applications are unknown, and the links that Argo CD refuses.
 func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[string]error) (entries []result.App) {
-	const advice = "no known Application reads this path; pass the Application that does with -f, or add the path to preview.ignore in .apl.yaml"
+	const next = "pass its Application with -f, or add the path to preview.ignore in .apl.yaml"
 	l := apps.NewLedger(pairs)
 	omitted := map[graph.Omission]bool{}
 	onOtherBranch := sync.OnceValue(func() changeset.Paths { return apps.NamedForOtherBranches(pairs, l) })
@@ -30,7 +30,7 @@ func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[s
 		case apps.Work.Tree.Escapes(name) && !apps.Base.Tree.Escapes(name):
 			entries = append(entries, escapingLink(name))
 		case failedGuesses[name] != nil:
-			entry := unowned(name, fmt.Sprintf("%s (%v)", advice, failedGuesses[name]))
+			entry := unowned(name, fmt.Sprintf("no known Application reads this path; %s. Without an Application, %v", next, failedGuesses[name]))
 			if broken, isBroken := errors.AsType[assume.BrokenGuessError](failedGuesses[name]); isBroken {
 				entry.Rendering = result.FailsAlike
 				entry.Unproven = []string{name}
@@ -39,18 +39,18 @@ func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[s
 			entries = append(entries, entry)
 		case !apps.IsUnowned(name, l):
 		case onOtherBranch().Covers(name):
-			entries = append(entries, unowned(name, "only apps that track another branch are known to read this path"))
+			entries = append(entries, unowned(name, "the apps that read this path track another branch, so they were not compared"))
 		case isOmitted && omitted[omission]:
 		case isOmitted:
 			omitted[omission] = true
 			entries = append(entries, unowned(omission.Path, omission.Kustomization+" does not list it, so it is not deployed; add it there, or remove it"))
 		default:
-			entries = append(entries, unowned(name, advice))
+			entries = append(entries, unowned(name, "no known Application reads this path; "+next))
 		}
 	}
 	for _, dir := range changeset.TopCharts(apps.Work.Tree) {
 		if chart := path.Join(dir, render.ChartFile); !l.Read.Covers(chart) && !apps.Ignores(chart) && render.DeclaresApps(apps.Work.Tree, dir) {
-			entry := unowned(dir, "the chart renders Applications only with non-default values, and the Application that sets them is not in git; pass it with -f")
+			entry := unowned(dir, "this chart can create Applications, but creates none with its default values; pass the Application that deploys the chart with -f")
 			entry.Reach = assume.ReachOfUnknownChart(apps.Changes, dir)
 			entries = append(entries, entry)
 		}

@@ -2,7 +2,6 @@ package preview
 
 import (
 	"errors"
-	"fmt"
 	"path"
 	"slices"
 	"strings"
@@ -65,14 +64,15 @@ func (c *description) showsChangeOf(file string) bool {
 }
 
 func (c *description) noteIdleTemplates(files []string) {
-	const cause, next = "with the values that the preview assumes, the changed lines produce no output", "pass the real Application with -f"
+	const effect = " produce no output with the assumed values, but they may with the app's real values"
+	const next = "pass the app's Application with -f"
 	if c.Result == result.Same {
 		const few = 10
-		c.leaveOut(finding.WithNext(fmt.Errorf("%s, in %s", cause, phrase.List(files, few)), next), result.NotCompared)
+		c.leaveOut(finding.WithNext(errors.New("the changed lines of "+phrase.List(files, few)+effect), next), result.NotCompared)
 		return
 	}
 	for _, file := range files {
-		c.Findings = append(c.Findings, finding.Finding{Rule: ruleIdleTemplate, Severity: finding.Info, App: c.Name, File: file, Message: cause, Next: next})
+		c.Findings = append(c.Findings, finding.Finding{Rule: ruleIdleTemplate, Severity: finding.Info, App: c.Name, File: file, Message: "the changed lines" + effect, Next: next})
 	}
 }
 

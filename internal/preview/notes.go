@@ -50,7 +50,7 @@ func branchNotes(apps *graph.Graph, pairs []*graph.Pair, descriptions []*descrip
 		if len(names) == 1 {
 			text = ofOne
 		}
-		notes = append(notes, fmt.Sprintf("%s %s: %s.", finding.Count(len(names), "app"), text, phrase.List(names, few)))
+		notes = append(notes, fmt.Sprintf("%s (%s) %s.", finding.Count(len(names), "app"), phrase.List(names, few), text))
 	}
 	for _, branch := range slices.Sorted(maps.Keys(elsewhere)) {
 		cause := " the branch " + branch + ", so this change does not reach "

@@ -65,15 +65,15 @@ func (c *description) noteAnswer(subject string, answer dryrun.Answer, trees ...
 	note := func(f finding.Finding, p dryrun.Problem) {
 		f.App = c.Name
 		f.Path = found.PathText(p.At)
-		f.Message = found.Hide(subject + ": " + f.Message)
+		f.Message = found.Hide(f.Message)
 		c.subjects[len(c.Findings)] = Subject{Object: trees[len(trees)-1], Field: p.At}
 		c.Findings = append(c.Findings, f)
 	}
 	for _, p := range answer.Dropped[:min(len(answer.Dropped), syncrisk.MaxReasons)] {
-		note(finding.Finding{Rule: dryrun.RuleDropped, Severity: finding.Warning, Message: dryrun.DropsField, Next: p.Next.Map(found.Hide)}, p)
+		note(finding.Finding{Rule: dryrun.RuleDropped, Severity: finding.Warning, Message: subject + ": " + dryrun.DropsField, Next: p.Next.Map(found.Hide)}, p)
 	}
 	for _, p := range answer.Suspect[:min(len(answer.Suspect), syncrisk.MaxReasons)] {
-		f := finding.Finding{Severity: finding.Warning, Message: p.Message, Next: p.Next}
+		f := finding.Finding{Severity: finding.Warning, Message: subject + ": " + p.Message, Next: p.Next}
 		f.Rule = dryrun.RuleOfSuspect(p)
 		if p.CannotBeMeant && !c.isValidation && !c.isRollback { // Only a change has just been typed.
 			f.Severity = finding.Error
@@ -82,7 +82,11 @@ func (c *description) noteAnswer(subject string, answer dryrun.Answer, trees ...
 	}
 	if len(answer.Inherited) > 0 {
 		p := answer.Inherited[0]
-		const inherited = "; the object was invalid before your change, and the app cannot sync until this field is fixed"
-		note(finding.Finding{Rule: dryrun.RuleRefused, Severity: finding.Info, Message: p.Message + inherited}, p)
+		where := ""
+		if len(p.At) > 0 {
+			where = " at " + found.PathText(p.At)
+		}
+		message := "the " + subject + " cannot sync, because it was already invalid" + where + " before your change: " + p.Message
+		note(finding.Finding{Rule: dryrun.RuleRefused, Severity: finding.Info, Message: message}, p)
 	}
 }

@@ -156,11 +156,11 @@ func isOfAssumedParent(p *graph.Pair) bool { return p.IsOnDemand() && p.Owner !=
 // asUnchecked returns the entry of an app that fails to render as that of an app which was not checked. The real Application of its
 // parent may give it the value that it lacks.
 func asUnchecked(a result.App) result.App {
-	cause := "the app does not render with the values from its assumed parent app"
+	cause := "the app does not render with the values that its parent chart is assumed to pass"
 	if i := slices.IndexFunc(a.Findings, func(f finding.Finding) bool { return f.Rule == result.RuleFailed }); i >= 0 {
 		cause += ": " + a.Findings[i].Message
 	}
-	a.SetReason(finding.WithNext(errors.New(cause), "pass the Application of the parent with -f"))
+	a.SetReason(finding.WithNext(errors.New(cause), "pass the Application of the parent chart with -f"))
 	a.Findings = nil
 	return a
 }

@@ -140,5 +140,5 @@ func (s *loading) doubtStandIns(ctx context.Context, files Chart, failure error)
 	if err != nil && err.Error() == failure.Error() {
 		return failure
 	}
-	return fmt.Errorf("%w: %w", refusalError{ErrPlugin, "the preview uses placeholders for the encrypted values, and the render fails with them"}, failure)
+	return fmt.Errorf("%w: %w", refusalError{ErrPlugin, "the app cannot be previewed with placeholders for its encrypted values"}, failure)
 }

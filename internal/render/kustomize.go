@@ -132,7 +132,7 @@ func (s *loading) loadKustomize(ctx context.Context) {
 		}
 	}
 	if options.Version != "" && !strings.HasPrefix(strings.TrimPrefix(options.Version, "v"), "5.") {
-		w.skip(Unsupported("%s.kustomize.version selects a version other than Kustomize 5", s.At))
+		w.skip(Unsupported("%s.kustomize.version selects a version of Kustomize that cannot be previewed, because only version 5 is built in", s.At))
 	}
 	if s.loader.Kustomize == nil {
 		w.skip(Unsupported("Kustomize is not supported"))

@@ -28,7 +28,7 @@ func TestKustomizeErrorsQuoteNoValue(t *testing.T) {
 		"secretGenerator: [{name: s, literals: sesame}]":                      "has the wrong type",
 		"secretGenerator: [{name: s, envs: [bad.env]}]":                       "env source files: ***",
 		"secretGenerator: [{name: s, envs: [twice.env]}]":                     "illegally repeats the key",
-		"secretGenerator: [{name: s, literals: [a=sesame], behavior: merge}]": `Name:"s"`,
+		"secretGenerator: [{name: s, literals: [a=sesame], behavior: merge}]": "the Secret s does not exist",
 		"patches: [{patch: 'password: sesame'}]":                              "unable to parse SM or JSON patch",
 		"patchesStrategicMerge: ['password: sesame']":                         "",
 		"resources: [nameless.yaml]":                                          "missing metadata.name",

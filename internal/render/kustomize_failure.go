@@ -76,7 +76,7 @@ func (k *kustomizeSource) replicasNamed(name string) (causes []*values.Error) {
 
 // patchesOf returns an error for each patch that names an object.
 func (k *kustomizeSource) patchesOf(kind, name string) (causes []*values.Error) {
-	const next = "give it the apiVersion, kind, name and namespace of its object, or remove it"
+	const next = "correct the patch's apiVersion, kind, name and namespace, or remove the patch"
 	for _, text := range k.parsed {
 		if !text.isPatch {
 			continue

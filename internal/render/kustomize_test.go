@@ -103,7 +103,7 @@ func TestKustomizeOptions(t *testing.T) {
 		{"components: ['../parts/*']", "components: [../parts/y]", "name: d-y-x "},
 		{"components: [../gone]", "", `"../gone" does not exist`},
 		{"components: [../gone, ../parts/x], ignoreMissingComponents: true", "", "name: d-x "},
-		{"version: v3.5.4", "", "selects a version other than Kustomize 5"},
+		{"version: v3.5.4", "", "selects a version of Kustomize that cannot be previewed, because only version 5 is built in"},
 		{"", "buildMetadata: [managedByLabel]", "managed-by: kustomize-v5.8.3"},
 	} {
 		if got := built(t, kustomized(c.options, "resources: [d.yaml]\n"+c.fields, nil)); !strings.Contains(got, c.want) {

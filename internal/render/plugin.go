@@ -25,7 +25,7 @@ func (s *loading) loadPlugin(ctx context.Context) {
 		tool = pluginRunsHelm
 	}
 	if tool == "" || !s.loader.Assume {
-		s.fail(refusalError{ErrPlugin, "plugins are not run"})
+		s.fail(refusalError{ErrPlugin, "the app uses a config management plugin, which is not run here"})
 		s.ReadsAnything = true
 		return
 	}

@@ -196,7 +196,7 @@ func TestDirectory(t *testing.T) {
 		"two tools":               {"directory: {recurse: true}, helm: {releaseName: a}", nil, "fails: spec.source has options for directory and helm"},
 		"empty options":           {"helm: {}, kustomize: {}, directory: {recurse: false}", nil, "a=one."},
 		"a kustomization":         {"", files{"web/kustomization.yml": ""}, "fails: web/kustomization.yml:1: the kustomization is empty"},
-		"a plugin":                {"plugin: {}", nil, "unsupported: plugins"},
+		"a plugin":                {"plugin: {}", nil, "unsupported: the app uses a config management plugin"},
 		"too many bytes":          {"", files{"web/b.yaml": strings.Repeat("#\n", 5_000_001)}, "unsupported: its manifests have over 10 MB"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -277,7 +277,7 @@ func TestSpec(t *testing.T) {
 		"sources: [{repoURL: u, helm: {releaseName: a}}]":                               "fails: spec.sources[0] has no path, chart or ref",
 		"source: {repoURL: u, chart: web}":                                              "fails: spec.source names a chart, but no targetRevision",
 		"source: {path: web}":                                                           "fails: spec.source has no repoURL",
-		"source: {repoURL: u, path: gone}":                                              "fails: the repo has no folder gone",
+		"source: {repoURL: u, path: gone}":                                              `fails: the repo has no folder "gone"`,
 		"source: {repoURL: u, path: web, helm: {skipCrds: 7}}":                          "fails: spec.source: helm.skipCrds has the wrong type",
 	} {
 		check(t, app{spec: spec, files: withChart(files{"a.yaml": "v: a"})}, want)

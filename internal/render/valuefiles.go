@@ -146,7 +146,7 @@ func (s *loading) refer(ctx context.Context, ref string) (Checkout, error) {
 func (s *loading) addReferred(referred argocd.Source) error {
 	for _, earlier := range s.referred {
 		if earlier.SameRepo(referred) && earlier.TargetRevision != referred.TargetRevision {
-			return fmt.Errorf("%s reads files of one repo at two revisions, through %s and %s, which Argo CD refuses; give both the same targetRevision",
+			return fmt.Errorf("%s reads files from two revisions of one repo, which Argo CD refuses; give %s and %s the same targetRevision",
 				s.At, earlier.At, referred.At)
 		}
 	}

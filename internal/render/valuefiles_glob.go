@@ -48,7 +48,7 @@ func (s *loading) readMatches(ctx context.Context, entry string) ([]File, error)
 	}
 	names, err := doublestar.Glob(&boundedListings{FS: checkout.Files}, pattern, doublestar.WithFailOnIOErrors())
 	if err != nil {
-		return nil, fmt.Errorf("the pattern %s of helm.valueFiles: %w", shown, err)
+		return nil, fmt.Errorf("cannot expand the pattern %s in helm.valueFiles: %w", shown, err)
 	}
 	if len(names) == 0 {
 		return nil, fmt.Errorf("a value file that matches %s %w", shown, errMissing)

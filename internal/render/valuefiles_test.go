@@ -22,7 +22,7 @@ func TestValueFilePatterns(t *testing.T) {
 		"no match that is optional":  {"valueFiles: ['gone/*'], ignoreMissingValueFiles: true", nil, "web=string:default."},
 		"a match that is a folder":   {"valueFiles: ['env/*']", nil, "fails: "},
 		"a link to nothing":          {"valueFiles: ['env/*.yaml'], ignoreMissingValueFiles: true", files{"web/env/b.yaml": "-> gone"}, "fails: "},
-		"an invalid pattern":         {"valueFiles: ['env/[']", nil, "fails: the pattern web/env/[ of helm.valueFiles"},
+		"an invalid pattern":         {"valueFiles: ['env/[']", nil, "fails: cannot expand the pattern web/env/[ in helm.valueFiles"},
 		"a pattern outside the repo": {"valueFiles: ['../../*']", nil, "fails: the pattern ../* of helm.valueFiles leads out"},
 		"a file with such a name":    {"valueFiles: ['[a].yaml']", files{"web/[a].yaml": "v: a"}, "unsupported: the value file web/[a].yaml has glob characters"},
 	} {

@@ -2,7 +2,9 @@ package report
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
@@ -22,6 +24,7 @@ type cause struct {
 	Rule     string
 	Apps     string
 	Message  string
+	Path     string // the path that all findings share, if Message leaves it to the places
 	Places   []place
 	More     int // places that are not listed
 	Fixes    []finding.Advice
@@ -60,7 +63,7 @@ func appsOf(findings []finding.Finding) []string {
 
 // newCause combines findings of one rule and severity into a cause that lists no more than limit apps, places and fixes. A
 // message or path that all findings share goes into the cause's message. A message or path that differs is shown at each
-// place.
+// place, and so is a path that would be hard to read before the message.
 func newCause(same []finding.Finding, limit int) cause {
 	first, apps := same[0], appsOf(same)
 	c := cause{Severity: string(first.Severity), Rule: first.Rule, Apps: phrase.List(apps, limit), Message: first.Message}
@@ -76,11 +79,17 @@ func newCause(same []finding.Finding, limit int) cause {
 	if manyMessages {
 		c.Message = c.meaning()
 	}
-	if !manyPaths {
-		c.Message = phrase.Join(": ", phrase.Cut(oneLine(first.Path), maxCode), c.Message)
+	sharedPath := phrase.Cut(oneLine(first.Path), maxCode)
+	switch {
+	case manyPaths, !addsTo(c.Message, first.Path):
+	case StartsWithObject(c.Message), strings.Contains(sharedPath, ":"):
+		c.Path = sharedPath
+	default:
+		c.Message = sharedPath + ": " + c.Message
 	}
+	isListed := map[[2]string]bool{} // Two apps can have the same finding in a shared file.
 	for _, f := range same {
-		p := place{Where: f.Place(), finding: f}
+		p := place{Where: f.Place(), What: c.Path, finding: f}
 		if manyPaths {
 			p.What = phrase.Cut(f.Path, maxCode)
 		}
@@ -90,7 +99,9 @@ func newCause(same []finding.Finding, limit int) cause {
 		if p.Where == "" && p.What != "" && len(apps) > 1 {
 			p.Where = f.App
 		}
-		if finding.OneLine(p.Where+p.What) != "" {
+		key := [2]string{p.Where, p.What}
+		if finding.OneLine(p.Where+p.What) != "" && !isListed[key] {
+			isListed[key] = true
 			c.Places = append(c.Places, p)
 		}
 	}
@@ -98,6 +109,20 @@ func newCause(same []finding.Finding, limit int) cause {
 	c.Places = c.Places[:min(len(c.Places), limit)]
 	c.Fixes = Distinct(same[:min(len(same), limit)], func(f finding.Finding) finding.Advice { return f.Next })
 	return c
+}
+
+// objectPrefix matches the start of a message such as "Deployment web: the API server drops an unknown field".
+var objectPrefix = regexp.MustCompile(`^[A-Z]\w+ \S+: `)
+
+// StartsWithObject reports whether a message begins with the kind and the name of an object. The path of such a finding is a field of
+// that object, so it would be misread before the message.
+func StartsWithObject(message string) bool { return objectPrefix.MatchString(message) }
+
+// addsTo reports whether a path tells the reader of a message anything. The root does not, and neither does a path that the message names.
+func addsTo(message, path string) bool {
+	isNamed := slices.ContainsFunc(strings.Fields(message), func(word string) bool { return strings.Trim(word, "():;,") == path })
+	isPlainWord := !strings.ContainsAny(path, ".[") // Such a word can be in the message by chance.
+	return path != "" && path != "." && (!isNamed || isPlainWord)
 }
 
 // repeatsFixes reports whether a cause has the severity and the fixes of the cause above it.

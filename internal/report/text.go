@@ -176,17 +176,15 @@ func (t *Text) findings(r *Report, g Group) {
 	}
 }
 
-// brief prints a short form of a cause, such as "note: MESSAGE (APPS)". If that is too long for one line, the rule's
+// brief prints a short form of a cause, such as "note: MESSAGE (in APPS)". If that is too long for one line, the rule's
 // meaning replaces the message.
 func (t *Text) brief(c cause) {
-	suffix := c.Apps
+	subject := c.Apps
 	if len(c.Places) == 1 {
-		suffix = cmp.Or(suffix, c.Places[0].Where)
+		subject = cmp.Or(subject, c.Places[0].Where)
 	}
-	if suffix != "" {
-		suffix = " (" + suffix + ")"
-	}
-	text := oneLine(c.Message + suffix)
+	suffix := locationSuffix(subject, "")
+	text := oneLine(c.Message + locationSuffix(subject, c.Path))
 	// The severity and the rule share the line with the text.
 	room := t.Width - width("  "+c.Severity+":  []"+c.Rule)
 	if t.Width > 0 && width(text) > room {
@@ -201,6 +199,21 @@ func (t *Text) brief(c cause) {
 		}
 	}
 	t.headline(c, text)
+}
+
+// locationSuffix returns words such as " (in shop at spec.replicas)". It leaves out a part that is empty.
+func locationSuffix(subject, path string) string {
+	var parts []string
+	if subject != "" {
+		parts = append(parts, "in "+subject)
+	}
+	if path != "" {
+		parts = append(parts, "at "+path)
+	}
+	if parts == nil {
+		return ""
+	}
+	return " (" + strings.Join(parts, " ") + ")"
 }
 
 // headline prints severity and message, with the rule at the right of the last line.

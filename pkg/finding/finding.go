@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -84,6 +85,11 @@ type Secret struct {
 	InComment bool
 	// IsAccepted is true for the note that an exception in .apl.yaml lets the secret into git.
 	IsAccepted bool
+}
+
+// AcceptedSecret returns the message about a secret that an exception with the given reason lets into git.
+func AcceptedSecret(reason string) string {
+	return "an exception in .apl.yaml allows this secret in git, with the reason " + strconv.Quote(reason)
 }
 
 // HasError reports whether any finding has severity Error.

@@ -122,7 +122,7 @@ func parserError(name, text string, err error, depthLimit int) *Error {
 		out.Line = cmp.Or(quoteLine(text), out.Line)
 		message, out.Column = "a quote on this line is not closed before the document ends", suspectColumn(text, out.Line, message)
 	case misindented.MatchString(message):
-		hint = "check the indentation, and the quotes above"
+		hint = "check the indentation, and look for an unclosed quote in the lines before"
 	default:
 		message = quotedValue.ReplaceAllString(message, "(a value)")
 	}

@@ -10,7 +10,7 @@ import (
 // quote. It returns an error message, or "" if it finds nothing.
 func Pasted(scalar string) string {
 	if strings.HasPrefix(scalar, "```") {
-		return "a Markdown code fence was pasted along; remove it"
+		return "there is a Markdown code fence; remove it"
 	}
 	for i, r := range scalar {
 		what, blank := describe(r)

@@ -22,7 +22,7 @@ const ByteOrderMark = "\ufeff"
 
 // The errors of CheckUTF8, each with its next step.
 var (
-	ErrZeroByte = finding.WithNext(errors.New("the text has a zero byte, as UTF-16 from a Windows shell has"), "save it as UTF-8")
+	ErrZeroByte = finding.WithNext(errors.New("the file contains a NUL character, so it is probably UTF-16"), "save it as UTF-8")
 	ErrNotUTF8  = finding.WithNext(errors.New("the text is not UTF-8"), "save it as UTF-8")
 )
 

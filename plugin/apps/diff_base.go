@@ -197,7 +197,7 @@ func (o *diffOptions) openSides(ctx context.Context, open opener) (*source.Repo,
 	for _, entry := range o.base.repos {
 		url, dir, _ := strings.Cut(entry, "=")
 		if url == "" || dir == "" {
-			return nil, fmt.Errorf("--repo-map %s: write it as URL=DIR", argocd.RedactURL(entry))
+			return nil, fmt.Errorf("--repo-map %q is invalid; write it as URL=DIR", argocd.RedactURL(entry))
 		}
 		options.Map[url] = dir
 	}
@@ -210,7 +210,7 @@ func (o *diffOptions) openSides(ctx context.Context, open opener) (*source.Repo,
 	chartsFromInputs := o.charts.Dir != "" && !o.Cmd.Flags().Changed("charts")
 	if err == nil && o.Has("base") && chartsFromInputs && !o.sameChartsInput(repo) {
 		repo.Close()
-		return nil, fmt.Errorf("%s: the change sets inputs.charts, which could point to any folder on this machine; pass --charts", layout.ConfigFile)
+		return nil, fmt.Errorf("for safety, inputs.charts in %s is not used when the change itself sets it; pass the folder with --charts", layout.ConfigFile)
 	}
 	return repo, err
 }

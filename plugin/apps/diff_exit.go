@@ -41,7 +41,7 @@ func (o *diffOptions) finishPreview(previewed *result.Report, root string, failO
 	case previewed.Differs():
 		return cli.ErrFindings
 	case previewed.Incomplete():
-		return errors.New("no difference was found, but the change can affect apps that were not compared, or were compared only under an assumption")
+		return errors.New("the preview is incomplete: it found no difference, but it had to skip some apps or guess their settings")
 	}
 	return nil
 }
@@ -66,18 +66,18 @@ func (o *diffOptions) writeFailOnResult(previewed *result.Report, metConditions 
 // the flag that the preview meets.
 func failOnOutcome(previewed *result.Report, failOn result.FailOn, metConditions []string) string {
 	if len(metConditions) > 0 {
-		return fmt.Sprintf("Fails --fail-on %s.", strings.Join(metConditions, ","))
+		return fmt.Sprintf("The check fails because of --fail-on=%s.", strings.Join(metConditions, ","))
 	}
 	if !previewed.Differs() && !previewed.Incomplete() {
 		return "" // The run would pass without --fail-on too.
 	}
-	passes := "Passes --fail-on " + strings.Join(failOn, ",")
+	passes := "The check passes with --fail-on=" + strings.Join(failOn, ",")
 	isUnknown := func(a result.App) bool { return a.Result == result.Failed || (a.Reason != "" && a.MayBeAffected()) }
 	switch {
 	case slices.ContainsFunc(previewed.Apps, isUnknown):
-		return passes + ", but the risks are unknown for the apps that failed or were not compared."
+		return passes + ". However, some apps could not be previewed, so their risks are unknown."
 	case previewed.Incomplete():
-		return passes + " if the assumptions below are correct."
+		return passes + ", provided that the assumptions below are correct."
 	}
 	return passes + "."
 }

@@ -40,5 +40,5 @@ func (o *getOptions) runOrAdvise(ctx context.Context, names []string) error {
 			command = command.With("--" + name + "=" + flag.Value.String())
 		}
 	}
-	return finding.Errorf("get takes the names of apps, and no app is named %q; run %s", names[0], command)
+	return finding.Errorf("no app is named %q, and unlike kubectl get, this command takes no resource type; run %s", names[0], command)
 }

@@ -197,13 +197,13 @@ func reportLeftOut(c *cli.Command, apps []output.App) error {
 	}
 	// No flag would list the apps that the output lacks, so all are named.
 	for _, line := range report.Reasons(problems, func(names []string) string { return strings.Join(names, ", ") }) {
-		c.PrintMessage(("left out: " + line).Map(finding.Visible))
+		c.PrintMessage(("skipped " + line).Map(finding.Visible))
 	}
 	switch {
 	case slices.ContainsFunc(apps, func(a output.App) bool { return a.Fails }):
 		return cli.ErrFindings
 	case problems != nil:
-		return errors.New("the output lacks " + finding.Count(len(problems), "app"))
+		return errors.New("the output is incomplete, because " + finding.Count(len(problems), "app") + " could not be rendered")
 	}
 	return nil
 }

@@ -217,7 +217,7 @@ func (o *validateOptions) printResult(result *check.Result, rules []finding.Rule
 	view.AddOldFindings(r, added.Summary, old.Findings)
 	var leftOut string
 	if o.unchecked > 0 {
-		leftOut = "Skipped " + finding.Count(o.unchecked, "app") + " that cannot be rendered here."
+		leftOut = "In addition, " + finding.Count(o.unchecked, "app") + " could not be checked."
 	}
 	assumed := view.AssumedApps(o.others, "get -o wide")
 	r.Outcome = phrase.Join(" ", view.Coverage(run.Summary, result.Objects.FailedRenders), leftOut, assumed, o.known.Age(o.Env.Now()))
@@ -311,8 +311,11 @@ func (o *validateOptions) selection(ctx context.Context, t *repotree.Tree, names
 		return paths, nil
 	default:
 		repo, err := o.OpenHistory(t.Dir)
+		if err != nil {
+			return nil, fmt.Errorf("cannot read the git history in %s: %w", t.Dir, err)
+		}
 		if repo == nil {
-			return nil, fmt.Errorf("--changed-since: %s: %w", t.Dir, cmp.Or(err, errors.New("not the root of a git repository")))
+			return nil, fmt.Errorf("cannot use --changed-since, because %s is not the root of a git repository", t.Dir)
 		}
 		watched := slices.AppendSeq([]string{"env", layout.ConfigFile}, maps.Values(t.Links))
 		chartFolders := o.chartFolders(ctx, t)

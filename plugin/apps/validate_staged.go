@@ -1,9 +1,7 @@
 package apps
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -33,11 +31,15 @@ func (o *validateOptions) withStaged(run func(*cobra.Command, []string) error) f
 		}
 		dir := o.ConfigDir()
 		repo, err := o.OpenHistory(dir)
-		if repo == nil || !cli.IsValuesRepo(dir) {
-			return fmt.Errorf("--staged: %s: %w", dir, cmp.Or(err, errors.New("not the root of a git repository that has an env/ folder; "+
-				"pass the values repo as --repo, or leave out --staged")))
+		if err != nil {
+			return fmt.Errorf("cannot read the staged files in %s: %w", dir, err)
 		}
-		if o.StagedDir, err = os.MkdirTemp("", "kubectl-apl-staged-"); err != nil {
+		if repo == nil || !cli.IsValuesRepo(dir) {
+			return fmt.Errorf("cannot read the staged files, because %s is not the root of a git repository with an env/ folder; "+
+				"pass the values repo as --repo, or leave out --staged", dir)
+		}
+		o.StagedDir, err = os.MkdirTemp("", "kubectl-apl-staged-")
+		if err != nil {
 			return fmt.Errorf("--staged: %w", err)
 		}
 		defer os.RemoveAll(o.StagedDir) //nolint:errcheck // does not affect the result, and the folder is private
@@ -52,7 +54,10 @@ func (o *validateOptions) withStaged(run func(*cobra.Command, []string) error) f
 func (o *validateOptions) copyStaged(ctx context.Context, repo *gitrepo.Repo) error {
 	checkOut := func(folders ...string) (err error) {
 		o.stagedChanges, err = repo.CheckoutStaged(ctx, o.Getenv(cli.GitIndexFile), o.StagedDir, o.changedSince, folders...)
-		return cmp.Or(err, os.MkdirAll(filepath.Join(o.StagedDir, "env"), 0o700))
+		if err != nil {
+			return err
+		}
+		return os.MkdirAll(filepath.Join(o.StagedDir, "env"), 0o700)
 	}
 	if err := checkOut("env"); err != nil {
 		return err
@@ -66,7 +71,10 @@ func (o *validateOptions) copyStaged(ctx context.Context, repo *gitrepo.Repo) er
 	if settings.Recording == "" {
 		return nil
 	}
-	if err := cmp.Or(os.RemoveAll(o.StagedDir), os.Mkdir(o.StagedDir, 0o700)); err != nil {
+	if err := os.RemoveAll(o.StagedDir); err != nil {
+		return err
+	}
+	if err := os.Mkdir(o.StagedDir, 0o700); err != nil {
 		return err
 	}
 	return checkOut("env", path.Clean(settings.Recording))

@@ -96,7 +96,7 @@ func (o *valuesOptions) stepsToNameFile(edits *appedit.Edits) (steps []finding.A
 		case place.UnknownAppsOf != "":
 			purpose = "to change the app on all clusters"
 		case place.IsShared() && place.IsOfOwner():
-			purpose = "to change the " + finding.Count(len(place.Apps), "app") + " that get the value"
+			purpose = "to change the " + finding.Count(len(place.Apps), "app") + " that share this setting"
 		case place.IsShared():
 			purpose = "to change the " + finding.Count(len(place.Apps), "app") + " that read the file"
 		case place.IsMissing():

@@ -82,7 +82,7 @@ func (o *valuesOptions) editReport(edits *appedit.Edits) *report.Report {
 		return &report.Report{Verdict: "OK: an earlier run has already committed this edit.", Summary: o.caution}
 	}
 	r := o.View().Edits(edits)
-	r.Summary = phrase.Join(" ", o.caution, o.preface)
+	r.Summary = phrase.Join(" ", o.preface, o.caution)
 	r.Next = append(o.stepsToNameFile(edits), r.Next...)
 	if file := edits.LowerFile(); file != "" {
 		r.Next = append(r.Next, o.stepToLowerFile(file, edits))

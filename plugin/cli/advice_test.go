@@ -41,7 +41,7 @@ func TestAdviceGetsTheFlagsThatItTakes(t *testing.T) {
 		advice finding.Advice
 		added  string
 	}{
-		"Whole":          {why, "take it back: " + command("kubectl apl rollback", "git/server", "--push"), both},
+		"Whole":          {why, "roll it back: " + command("kubectl apl rollback", "git/server", "--push"), both},
 		"Subcommand":     {why, command("kubectl apl controller resume"), " --context=staging"},
 		"Excluded":       {why, command("kubectl apl submit a/b --current"), " --context=staging"},
 		"Offline":        {why, command("kubectl apl validate"), " --repo=values"},

@@ -81,8 +81,8 @@ func (c *Command) ReadLiveFiles(ctx context.Context, filenames []string) ([]*arg
 		return nil, err
 	}
 	if namespace := *c.Connection.Flags.Namespace; namespace != "" && !move.AnyIn(namespace, apps) {
-		return nil, fmt.Errorf("the input of -f has no Application in namespace %s; -n names Argo CD's namespace. "+
-			"To select apps, name them as namespace/releaseName", namespace)
+		return nil, fmt.Errorf("the files passed with -f have no Application in namespace %s. Use -n only for Argo CD's own namespace. "+
+			"To select an app, pass NAMESPACE/RELEASE as an argument", namespace)
 	}
 	return apps, move.CheckNamespace(c.Connection.Namespace(), apps)
 }

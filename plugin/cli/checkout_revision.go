@@ -83,7 +83,7 @@ func (c *chartCheckout) read(ctx context.Context, revision string, store *chart.
 		clone := url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(filepath.ToSlash(c.Root), "/")}
 		tree, err := store.Repo(ctx, chart.Source{RepoURL: clone.String(), Revision: found.commit})
 		if err == nil {
-			c.warn("%s; reading commit %.12s from its history instead", found.problem, found.commit)
+			c.warn("%s, so the charts are read from the commit of that revision (%.12s)", found.problem, found.commit)
 			return tree.Dir()
 		}
 		found.problem += fmt.Sprintf(", which cannot be read from it (%v)", err)
@@ -93,7 +93,7 @@ func (c *chartCheckout) read(ctx context.Context, revision string, store *chart.
 		return ""
 	}
 	if found.problem != "" {
-		c.warn("%s; using its files as they are, so results may be wrong for %s", found.problem, argocd.ShortRevision(revision))
+		c.warn("%s; using its charts anyway, although they may differ from the revision %s", found.problem, argocd.ShortRevision(revision))
 	}
 	return c.dir
 }
@@ -127,7 +127,7 @@ func (c *chartCheckout) compare(ctx context.Context, revision string) mismatch {
 	}
 	at, _ := c.git.Line(ctx, "describe", "--tags", "--always") // cannot fail once rev-parse has succeeded
 	if commit == "" {
-		return mismatch{problem: fmt.Sprintf("%s is at %s and does not have %s (git fetch --tags)", subject, at, name), isOther: true}
+		return mismatch{problem: fmt.Sprintf("%s is at %s, and needs git fetch --tags to get %s", subject, at, name), isOther: true}
 	}
 	return mismatch{problem: fmt.Sprintf("%s is at %s, not at %s", subject, at, name), isOther: true, commit: commit}
 }

@@ -159,7 +159,7 @@ func (c *Command) Foretell(ending Outcome, d decision.Decision) Outcome {
 			ending.Next = finding.Prose("run the same command with " + c.Consent(d) + " in place of --dry-run")
 		}
 	case decision.Refuse:
-		ending.Text += " Writing this change would be refused."
+		ending.Text += " This edit cannot be written until the problem above is fixed."
 		ending.Next = c.stepFor(d.Causes[0])
 	case decision.GoOn:
 	}

@@ -60,7 +60,7 @@ func (c *Command) CommitOutcome(w move.Written) Outcome {
 	}
 	text := fmt.Sprintf("Committed %s as %.10s.", count, w.Commit)
 	// Name the commit by ID and not as HEAD: the user may commit .apl.yaml on top of it.
-	undo := "before the push, undo the commit: " + c.Repo.Git("revert", fmt.Sprintf("%.10s", w.Commit))
+	undo := "if you have not pushed yet: " + c.Repo.Git("revert", fmt.Sprintf("%.10s", w.Commit))
 	out := Outcome{Text: text, Undo: undo, Partial: true}
 	if !c.Push { // The error of a failed push says how to go on.
 		out.Next = c.PushCommand()

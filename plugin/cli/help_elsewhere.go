@@ -61,7 +61,7 @@ func flagElsewhere(cmd *cobra.Command, flag string) finding.Advice {
 
 // errBareDiff returns the error for a diff without --base or --against, outside a values repo.
 func (c *Command) errBareDiff(ctx context.Context) error {
-	const cause = "diff needs --base or --against here, because comparing with a cluster works only for App Platform"
+	const cause = "outside App Platform, diff cannot compare with the cluster, so it needs --base or --against"
 	apps := c.Cmd.Flags().Args()
 	diff := finding.Command("kubectl apl diff", apps...)
 	next := "see what your uncommitted changes do with " + diff.With("--base", "HEAD")

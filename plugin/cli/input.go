@@ -98,7 +98,7 @@ func FindRepo(dir string) (string, error) {
 	}
 }
 
-var errNoEnv = errors.New("env/ not found; pass the root of a values repo")
+var errNoEnv = errors.New("there is no env/ folder; pass the root folder of App Platform's values repo")
 
 // OpenTree opens the work tree of the values repo that FindRepo finds.
 func OpenTree(dir string) (*repotree.Tree, error) {

@@ -112,7 +112,7 @@ func (c *Command) withOtherRepos(err error) error {
 	if c.Cmd.Annotations[worksAnywhere] == "" {
 		return err
 	}
-	const text = "no values repo here, and no other git repository with Argo CD Applications; run the command in a clone, or pass --repo"
+	const text = "this folder is not in a git repository with Argo CD Applications or App Platform values; run the command in a clone, or pass --repo"
 	return rewordedError{cause: err, text: strings.Replace(err.Error(), errNoRepo.Error(), text, 1)}
 }
 

@@ -150,7 +150,7 @@ func (o *statusOptions) readFiles(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	o.in.Operator.Unknown = "the input of -f has only Applications"
+	o.in.Operator.Unknown = "the files passed with -f do not include its Deployment"
 	if recorded != nil {
 		o.in.ArgoCD, o.in.Operator = recorded.Facts.ArgoCD, recorded.Facts.Operator
 		o.in.ClusterUID = recorded.Facts.UID

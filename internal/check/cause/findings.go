@@ -126,7 +126,7 @@ func Objects(problems []Problem) (ids []manifest.ID) {
 func (r Result) finding(group []Problem, m *mask.Masker) finding.Finding {
 	p := group[0]
 	f := finding.Finding{Rule: RuleRefused, Severity: finding.Error, Message: message(group, m), Next: p.Next.Map(m.Hide)}
-	advice := "correct this value: Argo CD cannot sync the app"
+	advice := "correct the value, or Argo CD cannot sync the app"
 	switch {
 	case !p.Custom:
 		f.Rule = RuleChart

@@ -182,7 +182,7 @@ func (c *Comparer) app(ctx context.Context, in Input, id app.ID, live []*argocd.
 		return fail(check.RuleShape, err.Error(), "correct the Application file")
 	case len(live) > 1:
 		return fail("identity-twice", fmt.Sprintf("%d live Applications deploy this app: %s and %s",
-			len(live), live[0].Name(), live[1].Name()), "keep the one that deploys to this cluster")
+			len(live), live[0].Name(), live[1].Name()), "remove all but one of these Applications from the cluster or from the input of -f")
 	case len(live) == 0 && a.Application == nil:
 		out.Result = Same // only value files exist; neither side has an Application
 		return out, nil

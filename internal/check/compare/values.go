@@ -89,7 +89,7 @@ func (c *Comparer) Values(ctx context.Context, repo inventory.App, application *
 func (r *appReader) checkRepo(repo inventory.App) {
 	if repo.Application != nil {
 		if _, reads := repo.Application.InNewForm(); !reads {
-			r.fail(argocd.RuleValueFiles, repo.Application.File+": the Application must read exactly the app's two value files",
+			r.fail(argocd.RuleValueFiles, repo.Application.File+": helm.valueFiles must list only values.managed.yaml and values.custom.yaml",
 				"correct the file; for details, run "+finding.Command("kubectl apl validate"))
 		}
 	}

@@ -183,8 +183,8 @@ func TestCompare(t *testing.T) {
 				"  went resources: removed from the defaults; setting it has no effect",
 			},
 			findings: []string{
-				"warning custom-without-effect custom:1:1 port: the new chart dropped this key, so it has no effect; did you mean ports?",
-				"warning custom-without-effect custom:2:1 resources: the new chart dropped this key, so it has no effect; did you mean the new key main.resources?",
+				"warning custom-without-effect custom:1:1 port: the new chart no longer reads this key, so your value has no effect; did you mean ports?",
+				"warning custom-without-effect custom:2:1 resources: the new chart no longer reads this key, so your value has no effect; did you mean the new key main.resources?",
 			},
 		},
 		"equal to the new default": {
@@ -215,7 +215,7 @@ func TestCompare(t *testing.T) {
 			},
 			findings: []string{
 				`info custom-unknown custom:4:1 replica: unknown key in both charts; did you mean replicas?`,
-				`warning managed-breaks managed:1:1 old: the new chart rejects it: unknown key: not allowed by the schema; did you mean "odd"?; run kubectl apl reconcile for the new version`,
+				`warning managed-breaks managed:1:1 old: the new chart rejects it: the schema does not allow this key; did you mean "odd"?; run kubectl apl reconcile for the new version`,
 			},
 		},
 		"custom breaks": {
@@ -266,7 +266,7 @@ func TestCompare(t *testing.T) {
 		"subcharts": {
 			reason: "whether they are on or not", before: sub("1.0.0", "size: 1\nold: 1\n"), after: sub("2.0.0", "size: 2\n"), custom: "db: {enabled: true, old: 2}\n", verdict: drift.Compatible,
 			changes:  []string{"  version db: subchart version changed from 1.0.0 to 2.0.0", "  went db.old: removed from the defaults; setting it has no effect", "  default db.size: default changed from 1 to 2"},
-			findings: []string{"warning custom-without-effect custom:1:21 db.old: the new chart dropped this key, so it has no effect; remove or replace it"},
+			findings: []string{"warning custom-without-effect custom:1:21 db.old: the new chart no longer reads this key, so your value has no effect; remove or replace it"},
 		},
 		"a subchart is switched off": {
 			reason: "by another default, so that what it runs goes, unless the app has it on itself; a library runs nothing", verdict: drift.Breaking,
@@ -283,7 +283,7 @@ func TestCompare(t *testing.T) {
 			reason: "its values lose their effect, and what it runs goes", before: sub("1.0.0", "size: 1\n"), after: map[string]string{"values.yaml": "a: 1\n"}, custom: "db: {size: 2}\n", verdict: drift.Breaking,
 			changes: []string{"  came a: new in the defaults, number", "  went db: subchart removed; its values have no effect"},
 			findings: []string{
-				"warning custom-without-effect custom:1:1 db: the new chart dropped this key, so it has no effect; remove or replace it",
+				"warning custom-without-effect custom:1:1 db: the new chart no longer reads this key, so your value has no effect; remove or replace it",
 				"error subchart-off custom:1:1 db: the new chart no longer enables this subchart: pruning deletes its resources; enable it, or back up its data before upgrading",
 			},
 		},
@@ -295,7 +295,7 @@ func TestCompare(t *testing.T) {
 			reason: "Helm would not render", before: map[string]string{"values.yaml": "a: 1"}, after: sub("2.0.0", "size: 1\n"), custom: "a: 2\ndb: x\n", verdict: drift.Breaking,
 			changes: []string{"  went a: removed from the defaults; setting it has no effect", "  came db: new subchart"},
 			findings: []string{
-				"warning custom-without-effect custom:1:1 a: the new chart dropped this key, so it has no effect; remove or replace it",
+				"warning custom-without-effect custom:1:1 a: the new chart no longer reads this key, so your value has no effect; remove or replace it",
 				"error custom-breaks custom:2:1 db: the new chart rejects the values: db is a subchart, so its values must be a map; fix them before upgrading",
 			},
 		},

@@ -104,7 +104,7 @@ func (u *appCheck) reportUnknown(path values.Path, reported map[string]bool) boo
 	reported[path.String()] = true
 	switch {
 	case inOld:
-		u.effect("custom-without-effect", finding.Warning, path, "the new chart dropped this key, so it has no effect", finding.Prose(u.suggest(path, "remove or replace it")))
+		u.effect("custom-without-effect", finding.Warning, path, "the new chart no longer reads this key, so your value has no effect", finding.Prose(u.suggest(path, "remove or replace it")))
 	case inNew:
 		u.effect("custom-takes-effect", finding.Info, path, "now takes effect: the new chart added this key", "check that you still want it")
 	default:

@@ -37,7 +37,7 @@ func (u *appCheck) render(ctx context.Context) {
 		return
 	}
 	f := finding.Finding{Rule: "custom-breaks", Severity: finding.Error, File: u.app.Custom.Path,
-		Message: "the new chart fails: " + err.Error(), Next: "change the values before upgrading"}
+		Message: "after the upgrade, " + err.Error(), Next: "change the values so that the new chart accepts them, and then upgrade"}
 	_, before := u.trial(u.in.Old).Try(ctx)
 	switch {
 	case next.Incomplete() != nil:
@@ -45,7 +45,7 @@ func (u *appCheck) render(ctx context.Context) {
 	case before != nil && u.in.Old.Chart.Incomplete() == nil:
 		f.Rule, f.Severity, f.Next = "values-render", finding.Warning, "run "+finding.Command("kubectl apl validate")+
 			", and fix that first"
-		f.Message = "both charts fail: " + err.Error()
+		f.Message = "both before and after the upgrade, " + err.Error()
 	case strings.Contains(err.Error(), "parse error"):
 		f.Next = "repair the chart's template; no value can"
 	case errors.Is(err, chart.ErrRender): // after a timeout, each further render would take as long

@@ -93,7 +93,7 @@ func parseWholeKey(text string) (values.Path, bool) {
 
 // Unreadable returns the finding for an error of Read or Parse.
 func Unreadable(id app.ID, err error) finding.Finding {
-	f := valuesinput.Unreadable(err, "correct the file, or restore it from git; do not delete it, because it records which keys you removed and which overrides follow the platform")
+	f := valuesinput.Unreadable(err, "correct the file, or restore it from git; do not delete it, because it is the only record of some of your overrides")
 	f.Rule = RuleParse
 	f.App = id.String()
 	return f

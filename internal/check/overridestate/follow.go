@@ -12,7 +12,7 @@ import (
 )
 
 // ErrNoHistory means that the edits in an override cannot be found.
-var ErrNoHistory = errors.New("the git history does not show which managed value the override was based on")
+var ErrNoHistory = errors.New("the git history does not show the platform's earlier value")
 
 // IsMergeable reports whether an override is a list or a text of several lines. Only those have edits.
 func IsMergeable(override any) bool {

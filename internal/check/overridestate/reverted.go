@@ -32,7 +32,7 @@ func (a App) omits(key values.Path) bool {
 }
 
 func whyReverted(e liveapps.Enforced) string {
-	return "on every reconciliation, apl-operator reverts this override and " + e.Effect
+	return "on every reconciliation, apl-operator overwrites your value and " + e.Effect
 }
 
 func useSetting(e liveapps.Enforced) string {

@@ -20,7 +20,7 @@ func (a App) Secrets(detector *secret.Detector) (findings []finding.Finding) {
 		if f := hit.Finding(); f.Severity == finding.Error {
 			findings = append(findings, finding.Finding{
 				Rule: ruleSecret, Severity: finding.Error, App: a.ID.String(), File: settings.OverridesFile(a.ID), Line: line,
-				Message: "(" + f.Rule + ") " + f.Message, Next: next + "; rotate the secret if it was committed",
+				Message: secret.NameRule(f.Message, f.Rule), Next: next + "; rotate the secret if it was committed",
 			})
 		}
 	}

@@ -160,8 +160,8 @@ func (j *judge) state(ctx context.Context, leaf values.Leaf) Override {
 		return j.unlessChartIsMissing(Override{State: OK, Why: "it replaces the whole value, as chosen with --keep"})
 	}
 	if file := rawvalues.FileOf(j.raw, key); file != "" && same(managed, leaf.Value) {
-		const next = "to remove the override, first remove the raw value in the web console"
-		return j.unlessChartIsMissing(Override{State: OK, Why: "the override was copied from the web console's raw value in " + file, Next: next})
+		const next = "to remove the override, first remove the key from the app's Raw values in the web console"
+		return j.unlessChartIsMissing(Override{State: OK, Why: "the same value is also set in the web console, which stores it in " + file, Next: next})
 	}
 	if redundant, isRedundant := j.redundant(leaf); isRedundant && !isKept {
 		return redundant
@@ -197,7 +197,7 @@ func (j *judge) unlessChartIsMissing(o Override) Override {
 func (j *judge) withoutHistory(leaf values.Leaf) Override {
 	o := Override{
 		State: Unknown,
-		Why:   "cannot tell whether the override blocks a platform change, because " + ErrNoHistory.Error(),
+		Why:   "cannot tell whether your override blocks a platform update, because " + ErrNoHistory.Error(),
 		Next:  "use a clone with the whole history: " + finding.Command("git fetch --unshallow"),
 	}
 	if j.isListOrTextOverManaged(leaf) {
@@ -233,7 +233,7 @@ func (j *judge) dead(key values.Path) (Override, bool) {
 // redundant reports whether an override equals the value that would apply without it: the managed value, or else the chart's
 // default. If so, it also returns the state Redundant.
 func (j *judge) redundant(leaf values.Leaf) (Override, bool) {
-	o := Override{State: Redundant, Why: "the override is the same as the managed value"}
+	o := Override{State: Redundant, Why: "the override is the same as the value that the platform sets"}
 	below := values.At(j.Managed.Values, leaf.Path)
 	mayRepeatDefault := j.Chart != nil && leaf.Value != nil // A null deletes a default, even one that is null.
 	if treediff.IsAbsent(below) && mayRepeatDefault {
@@ -264,7 +264,7 @@ func (j *judge) followed(ctx context.Context, leaf values.Leaf) Override {
 		o.Severity = finding.Warning
 		o.Why = "it no longer follows the platform: it differs from its recorded edits, and " + err.Error()
 	case !same(m.Value, leaf.Value):
-		o.Why = "the override has not been merged with the current managed value; either reconcile has not run, or the merged value failed a check"
+		o.Why = "your override does not include the platform's latest change to this value yet"
 		o.Next = j.command("--follow", shown) + ", or --keep to stop following"
 	default:
 		return Override{State: Following}
@@ -277,10 +277,10 @@ func (j *judge) followed(ctx context.Context, leaf values.Leaf) Override {
 func (j *judge) stale(leaf values.Leaf, who string, before, after any) Override {
 	shown := j.shownKey(leaf)
 	o := Override{State: Stale, Severity: finding.Info, Next: j.command("--keep", shown) + ", or --unset"}
-	o.Why = "the override blocks an upstream change: " + who + " " + j.describeChanges(leaf, before, after)
+	o.Why = "your override keeps the app from getting an update (" + who + " " + j.describeChanges(leaf, before, after) + ")"
 	if IsMergeable(leaf.Value) {
 		o.Severity = finding.Warning
-		o.Next = j.command("--follow", shown) + ", or --keep to keep your value as it is"
+		o.Next = j.command("--follow", shown) + ", or use --keep instead of --follow to keep your value as it is"
 	}
 	return o
 }

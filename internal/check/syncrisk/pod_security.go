@@ -29,7 +29,7 @@ func (j Judge) ForbiddenPods(before, after Pods) (dryrun.Problem, bool) {
 	pod, _ := workload.PodOf(after.Workload)
 	return dryrun.Problem{
 		Type: dryrun.Suspect, At: pod.Spec(),
-		Message: "the Pod Security level " + after.Level.Name + " of the namespace forbids new pods: " + strings.Join(phrase.Strings(gained), ", "),
+		Message: "the namespace enforces the " + after.Level.Name + " Pod Security level, which the new pods violate: " + strings.Join(phrase.Strings(gained), ", "),
 		Next:    "change the pod, or the label " + podsecurity.Label + " of the namespace",
 	}, true
 }

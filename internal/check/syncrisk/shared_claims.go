@@ -91,7 +91,7 @@ func (s *syncing) overlappingUpdates(edits []Edit, was, is claimUse) (notes []No
 		if restart(c) == nil || c.recreatedFor != "" {
 			continue
 		}
-		claim := "the " + is.mode + " claim " + is.claim.ID.Name
+		claim := "the " + is.mode + " PVC " + is.claim.ID.Name
 		if is.mode == onePod {
 			message := "its rolling update never ends: the new pod waits for " + claim + ", and the old pod waits for the new one"
 			notes = append(notes, e.note(RuleVolumeExclusive, finding.Warning, message, next))

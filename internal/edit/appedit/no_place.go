@@ -19,7 +19,7 @@ const RuleNotOwn = "file-not-own"
 //
 // Secrets are masked.
 type NoPlace struct {
-	// Reason says why the plugin cannot write the edit, as in "config/all.yaml sets replicas, and other apps read it".
+	// Reason says why the plugin cannot write the edit, as in "config/all.yaml sets replicas, and editing that file would also change other apps".
 	Reason string `json:"reason"`
 	// Values is the YAML that you have to add manually.
 	Values string `json:"values,omitempty"`
@@ -59,9 +59,9 @@ func (u *unplacedEdit) describe(after App, hidden Hider) *NoPlace {
 	if decides := u.cause.Decides; decides != nil {
 		why := cmp.Or(decides.Obstacle, "no file with higher precedence can be edited")
 		if decides.IsShared() {
-			why = "other apps read it"
+			why = "editing that file would also change other apps"
 		} else if decides.IsLower() {
-			why = "it is not specific to this app"
+			why = "editing that file might also change other apps"
 		}
 		described.Reason = fmt.Sprintf("%s sets %s, and %s", decides, hidden.Path(itempath.Of(u.cause.Key)), why)
 	}

@@ -52,13 +52,13 @@ func effectsByApp(report *result.Report) map[string]string {
 
 // otherEffectError means that an edit does something else on top of the remote's commits than its report has shown.
 type otherEffectError struct {
-	// what follows "after the remote's new commits".
+	// what is a clause that says how the effect differs.
 	what string
 	// remote is the newest commit of the remote.
 	remote string
 }
 
-func (e otherEffectError) Error() string { return "after the remote's new commits, " + e.what }
+func (e otherEffectError) Error() string { return "after pulling new commits, " + e.what }
 
 // checkRequest returns an otherEffectError unless the command asks for the same on the remote's newest commit as on the commit for
 // which its edit was made.
@@ -121,5 +121,5 @@ func dropIfOtherEffect(ctx context.Context, repo *gitrepo.Repo, written move.Wri
 	}
 	written.Status = move.Failed
 	written.Commit = ""
-	return written, fmt.Errorf("%w, so your commit was dropped and not pushed; your clone is now up to date, so run the same command again", cause)
+	return written, fmt.Errorf("%w; your commit was dropped and your clone was updated, so run the same command again", cause)
 }

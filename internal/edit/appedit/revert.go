@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/search/valuesedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/origin"
@@ -157,7 +158,7 @@ func (e *EditResult) refuseReturningSecret(ctx context.Context, clone *gitrepo.R
 	}
 	e.add([]finding.Finding{{
 		Rule: check.RuleSecret, Severity: finding.Error, App: e.App,
-		Message: fmt.Sprintf("the revert would commit a secret in plaintext again, at %s (%s)", leak.Place, leak.Rule),
+		Message: secret.NameRule("the revert would commit a plaintext secret again ("+leak.Place+")", leak.Rule),
 		Next:    "revert the other changes by hand, or add an exception for the value under secrets in .apl.yaml",
 	}})
 	return nil

@@ -113,15 +113,15 @@ func TestSetInGenerator(t *testing.T) {
 			generator: matrix, name: inRegion, source: images, words: "image test-eu main=example.test/web:1.10", file: setFile, old: "1.9", new: "1.10",
 		},
 
-		"a sibling":             {generator: matrix, name: inRegion, words: "image test-eu main=example.test/web:1.10", wantRefusal: "other apps read it"},
+		"a sibling":             {generator: matrix, name: inRegion, words: "image test-eu main=example.test/web:1.10", wantRefusal: "would also change other apps"},
 		"a sibling that builds": {generator: matrix, name: inRegion, source: images, words: "image test-eu main=example.test/web:1.10", wantRefusal: "both test-eu and test-us"},
-		"an alias":              {generator: "list: {elements: [{env: prod, tag: &tag '1.9'}, {env: test, tag: *tag}]}", wantRefusal: "other apps read it"},
-		"a second overlay":      {files: previewtest.Join(overlay, files{"us/kustomization.yaml": "resources: [../apps]\n"}), wantRefusal: "other apps read it"},
+		"an alias":              {generator: "list: {elements: [{env: prod, tag: &tag '1.9'}, {env: test, tag: *tag}]}", wantRefusal: "would also change other apps"},
+		"a second overlay":      {files: previewtest.Join(overlay, files{"us/kustomization.yaml": "resources: [../apps]\n"}), wantRefusal: "would also change other apps"},
 		"unknown clusters": {
 			generator: "matrix: {generators: [list: {elements: [{env: test, tag: '1.9'}]}, clusters: {}]}", name: "{{.env}}-{{.name}}", source: images,
 			words: "image test-in-cluster main=example.test/web:1.10", wantRefusal: "that cannot be listed from git",
 		},
-		"a file without the app's marks": {generator: git, files: files{"envs/a.yaml": "env: test\ntag: '1.9'\n"}, wantRefusal: "not specific to this app"},
+		"a file without the app's marks": {generator: git, files: files{"envs/a.yaml": "env: test\ntag: '1.9'\n"}, wantRefusal: "might also change other apps"},
 		"a constant of the template":     {source: strings.Replace(parameter, "{{.tag}}", "1.9", 1), wantRefusal: "it is the template"},
 		"an alias in the template": {
 			generator: "list: {elements: [{env: test, tag: &tag '1.9'}]}", source: strings.Replace(parameter, "'{{.tag}}'", "*tag", 1), wantRefusal: "it is the template",

@@ -162,26 +162,26 @@ func TestSetInParentChart(t *testing.T) {
 		"or changed for all":  {source: forAll, values: onlyNames, words: "image cart-prod shop-prod main=example.test/web:1.10", old: "1.9", new: "1.10"},
 		"or for one and more": {source: forAll, values: onlyNames, file: parentValues, old: "1.9", new: "1.10"},
 
-		"a value for all apps": {source: forAll, values: onlyNames, wantRefusal: parentValues + ":2 sets tag, and other apps read it"},
+		"a value for all apps": {source: forAll, values: onlyNames, wantRefusal: parentValues + ":2 sets tag, and editing that file would also change other apps"},
 		"an alias": {
-			values: "env: prod\napps:\n- {name: cart, values: &all {tag: '1.9'}}\n- {name: shop, values: *all}\n", wantRefusal: "other apps read it",
+			values: "env: prod\napps:\n- {name: cart, values: &all {tag: '1.9'}}\n- {name: shop, values: *all}\n", wantRefusal: "would also change other apps",
 		},
-		"a list of apps in the defaults": {values: "env: prod\n", files: files{"root/values.yaml": listOfApps}, wantRefusal: "root/values.yaml:9 sets tag, and it is not specific to this app"},
-		"a file without the environment": {source: fmt.Sprintf(fromFile, "tags/%s"), files: files{"root/tags/shop": "1.9\n"}, wantRefusal: "not specific to this app"},
+		"a list of apps in the defaults": {values: "env: prod\n", files: files{"root/values.yaml": listOfApps}, wantRefusal: "root/values.yaml:9 sets tag, and editing that file might also change other apps"},
+		"a file without the environment": {source: fmt.Sprintf(fromFile, "tags/%s"), files: files{"root/tags/shop": "1.9\n"}, wantRefusal: "might also change other apps"},
 		"a file that another parent reads": {
-			source: fmt.Sprintf(fromFile, "tags/prod/%s"), files: previewtest.Join(staging, files{"root/tags/prod/shop": "1.9\n"}), wantRefusal: "other apps read it",
+			source: fmt.Sprintf(fromFile, "tags/prod/%s"), files: previewtest.Join(staging, files{"root/tags/prod/shop": "1.9\n"}), wantRefusal: "would also change other apps",
 		},
 		"a shared file is not overridden": {
 			source: "path: chart\n    helm: {valuesObject: {{ merge (dict) .values (dict \"replicas\" ($.Files.Get \"prod/replicas\" | atoi)) | toJson }} }",
 			files:  files{"root/prod/replicas": "2"}, values: withoutReplicas, words: "replicas shop-prod 3",
-			wantRefusal: "root/prod/replicas:1 sets replicas, and other apps read it",
+			wantRefusal: "root/prod/replicas:1 sets replicas, and editing that file would also change other apps",
 		},
 		"nor one whose value the template alters": {
 			source: "path: chart\n    helm: {valuesObject: {{ merge (dict) .values (dict \"replicas\" ($.Files.Get \"prod/cart\" | len)) | toJson }} }",
 			files:  files{"root/prod/cart": "xx"}, words: "replicas cart-prod 3", wantRefusal: "no value of the parent chart",
 		},
 		"an object of the parent": {
-			files: files{"root/templates/tags.yaml": previewtest.ConfigMap("tags", "'{{ (last .Values.apps).values.tag }}'")}, wantRefusal: "other apps read it",
+			files: files{"root/templates/tags.yaml": previewtest.ConfigMap("tags", "'{{ (last .Values.apps).values.tag }}'")}, wantRefusal: "would also change other apps",
 		},
 		"a constant of the template": {source: "path: chart\n    helm: {valuesObject: {tag: v1}}", wantRefusal: parentChart + " sets tag, and no value of the parent chart"},
 		"a template without quotes": {

@@ -64,7 +64,7 @@ func TestSet(t *testing.T) {
 		"one miss stops all":             {web: autoscaled, words: "replicas 3", missed: []string{"while autoscaling.enabled"}},
 		"unless the run keeps going":     {web: autoscaled, words: "replicas 3", keepGoing: true, commands: []string{"blog/pages --set replicas=3"}, missed: []string{"while autoscaling.enabled"}},
 		"an app that does not render":    {web: "image: {tag: ''}\n", words: "replicas 3", missed: []string{"the tag is needed"}},
-		"no key is found":                {words: "pod-annotation web a=b", missed: []string{"no key was found that sets this field; see the template web/templates/deployment.yaml:12"}},
+		"no key is found":                {words: "pod-annotation web a=b", missed: []string{"no chart value was found that sets this field; see the template web/templates/deployment.yaml:12"}},
 		"the keys of the line are named": {words: "image deploy/web web=other:1", missed: []string{"web/templates/deployment.yaml:18 reads image.tag there"}},
 		"the schema refuses the key":     {web: "env: [{name: A}, {name: B}, {name: C}]\n", words: "env web D=d", missed: []string{"the chart's schema refuses env"}},
 		"a secret stays out of git":      {words: "env web DB_PASSWORD=" + appedit.Generated, missed: []string{"use --from-secret DB_PASSWORD=SECRET/KEY"}},

@@ -127,7 +127,7 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 			helm: components, files: ofComponents, request: new(setting("mail.size=2")), want: []string{"prod/reports.yaml +mail:", "prod/reports.yaml +size: 2"},
 		},
 		"no lower file if no own one can take the edit": {
-			helm: twoOwn, files: files{ownFile: "size: a\n"}, request: &valuesedit.Request{Unset: keys("size")}, wantNoPlace: "it is not specific to this app",
+			helm: twoOwn, files: files{ownFile: "size: a\n"}, request: &valuesedit.Request{Unset: keys("size")}, wantNoPlace: "might also change other apps",
 		},
 		"not a file whose second document sets the key": {helm: own, files: files{ownFile: "size: a\n---\nsize: b\n"}, wantNoPlace: "Helm 4 takes the key from line 3"},
 		"but one whose second document has another key": {helm: own, files: files{ownFile: "---\nsize: a\n---\nmore: b\n"}, want: []string{ownFile + " -size: ***", ownFile + " +size: ***"}},
@@ -137,10 +137,10 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 			want:    []string{`shop.json -"other": 1,`, `shop.json -"more": 2`, `shop.json +"size": "new",`, `shop.json +"other": 1`},
 		},
 		"nor one below the value file of an assumed app": {
-			helm: twoOwn, files: files{ownFile: "size: a\n", "values/prod.yaml": "size: b\n"}, request: &valuesedit.Request{Unset: keys("size")}, wantNoPlace: "not specific to this app",
+			helm: twoOwn, files: files{ownFile: "size: a\n", "values/prod.yaml": "size: b\n"}, request: &valuesedit.Request{Unset: keys("size")}, wantNoPlace: "might also change other apps",
 		},
 		"not an Application that nothing applies, in place of a chart that an example reads": {
-			chart: "shop", files: files{"shop/values-example.yaml": "size: a\n"}, wantNoPlace: "shop/values.yaml sets size, and other apps read it",
+			chart: "shop", files: files{"shop/values-example.yaml": "size: a\n"}, wantNoPlace: "shop/values.yaml sets size, and editing that file would also change other apps",
 		},
 		"nor one that an app applies": {
 			chart: "shop", files: previewtest.Join(applied, files{"shop/values-example.yaml": "size: a\n"}), wantNoPlace: "shop/values.yaml sets size",
@@ -259,7 +259,7 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 			helm: "values: 'other: 1'\nvaluesObject:\n  size: a\n", request: &valuesedit.Request{Unset: keys("size")},
 			want: []string{appsFile + " -valuesObject:", appsFile + " -size: a", appsFile + " +valuesObject: {}"},
 		},
-		"--unset leaves a shared file":  {helm: own, files: files{sharedFile: "size: a\n"}, request: &valuesedit.Request{Unset: keys("size")}, wantNoPlace: "other apps read it"},
+		"--unset leaves a shared file":  {helm: own, files: files{sharedFile: "size: a\n"}, request: &valuesedit.Request{Unset: keys("size")}, wantNoPlace: "would also change other apps"},
 		"--unset leaves a shared chart": {helm: own, request: &valuesedit.Request{Unset: keys("size")}},
 		"--remove takes all layers": {
 			helm: "valueFiles: [/prod/a.yaml, /prod/b.yaml]\n", files: files{"prod/a.yaml": "more: 1\n", "prod/b.yaml": "more: 2\n"},

@@ -305,7 +305,7 @@ func (u *Undo) checkIsLast(ctx context.Context) error {
 			return err
 		}
 		if why != "" {
-			const format = "commit %.10s is the last change of %s, but undo does not revert it automatically, because %s; choose a commit with --commit (%s lists them)"
+			const format = "undo does not revert commit %.10s of %s automatically, because %s; choose a commit with --commit (%s lists them)"
 			return NotLastError{finding.Errorf(format, u.Step.ID, a.App, why, finding.Command("kubectl apl history"))}
 		}
 	}

@@ -30,10 +30,10 @@ func (t transition) whyNotLast(ctx context.Context, request Request, w *walker, 
 		return behind.Upstream + " has newer commits that change the app's files", nil
 	}
 	if request.Clone.MergesOwnBranch(ctx, t.step) {
-		return "it only merges two copies of the same branch, so the change to revert may be in an earlier commit", nil
+		return "it is a merge commit that git pull created", nil
 	}
 	if _, err := t.earlier.objects(ctx); err != nil && !graph.IsSkipped(err) {
-		return "the app did not render before it", nil
+		return "the app failed to render before that change", nil
 	}
 	if t.later.exists() && t.later.pair.IsOnDemand() {
 		then, existed, err := t.later.app.At(ctx, t.step.ID)
@@ -43,7 +43,7 @@ func (t transition) whyNotLast(ctx context.Context, request Request, w *walker, 
 	}
 	goesBack, err := t.goesBack(ctx, w, older)
 	if goesBack {
-		return "it is itself a rollback, and reverting it would reapply the rolled-back change", nil
+		return "it is already a rollback", nil
 	}
 	return "", err
 }

@@ -170,7 +170,7 @@ func (a appliedObject) isMoved() bool {
 func (a appliedObject) checkCopies(others []appliedObject) error {
 	for _, other := range others {
 		if other.target.Object.ID == a.target.Object.ID && !values.Equal(other.saved.Tree, a.saved.Tree) {
-			return fmt.Errorf("%s: %s has another version of %s; keep only one", a.saved.place(), other.saved.place(), a.target.Name())
+			return fmt.Errorf("%s is defined differently at %s and at %s; keep only one definition", a.target.Name(), a.saved.place(), other.saved.place())
 		}
 	}
 	return nil

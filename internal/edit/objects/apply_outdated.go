@@ -115,7 +115,7 @@ func warningsAbout(wanted []wantedObject, app string) (warnings []finding.Findin
 			names = append(names, w.Name())
 		}
 		objects := phrase.List(names, few)
-		warning := finding.Finding{Rule: ruleOverwrites, Severity: finding.Warning, Next: "render the app again, and redo your change in the new output: " + render}
+		warning := finding.Finding{Rule: ruleOverwrites, Severity: finding.Warning, Next: "render the app into a new file, and make your change there: " + render}
 		switch same[0].freshness {
 		case ofOtherApp:
 			warning.Message = fmt.Sprintf("the file has %s as rendered for %s, not for %s", objects, finding.OneLine(same[0].savedApp), app)

@@ -35,13 +35,13 @@ func (a *appChange) describeMiss(w wantedObject, miss keysearch.Miss) appedit.Mi
 	case miss.Key != nil && miss.Err != nil:
 		missed.Reason = a.shownPath(miss.Key) + " controls this field, but " + causeOf(miss.Err)
 	case miss.Key != nil:
-		missed.Reason = a.shownPath(miss.Key) + " controls this field, but the chart does not render the requested value"
+		missed.Reason = a.shownPath(miss.Key) + " controls this field, but setting it does not produce the requested value"
 	case miss.Stopped:
 		missed.Reason = fmt.Sprintf("the search stopped after %d renders; change fewer fields at once", keysearch.MaxRenders)
 	case miss.Place.IsConstant:
 		missed.Reason = isConstant + miss.Place.String()
 	default:
-		missed.Reason = "no key was found that sets this field; " + a.describePlace(miss.Place)
+		missed.Reason = "no chart value was found that sets this field; " + a.describePlace(miss.Place)
 		missed.Next = a.searchCommand(miss.Field)
 	}
 	return missed
@@ -50,7 +50,7 @@ func (a *appChange) describeMiss(w wantedObject, miss keysearch.Miss) appedit.Mi
 // causeOf returns the text of an error. For a failed render, it leaves out the words before the template's own message.
 func causeOf(err error) string {
 	if _, cause, isOfRender := strings.Cut(err.Error(), chart.ErrRender.Error()+": "); isOfRender {
-		return "the render fails at " + cause
+		return "when it is set, " + cause
 	}
 	return err.Error()
 }

@@ -140,9 +140,9 @@ func (a *appChange) editedTemplate(ctx context.Context, text []byte) (templateTr
 func (a *appChange) withImage(ctx context.Context, current templateTrial, w wantedObject, c treediff.Change) (_ templateTrial, reason string) {
 	switch file := a.templateOf(w.Object.ID, c.Path); {
 	case file == "":
-		return current, "--file can edit a template only to change a hard-coded image; change this field without --file"
+		return current, "in a template, --file can change images but no other fields; run the command without --file"
 	case file != a.repo.File:
-		return current, file + " has this image, but --file names another file"
+		return current, file + " sets this image, so pass that file to --file"
 	}
 	want := w.want
 	want.Only = []treediff.Change{c}

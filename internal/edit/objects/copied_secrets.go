@@ -35,7 +35,7 @@ func (w wantedObject) copiedSecret(ctx context.Context) string {
 		}
 		isSecret := func(leaf itempath.Leaf) bool { return slices.ContainsFunc(mask.Spellings(leaf.Value), hasSecret) }
 		if slices.ContainsFunc(itempath.Leaves(map[string]any{"": field.After}, nil), isSecret) || w.app.gainsSecretOfOtherApp(ctx, field) {
-			return w.app.shownPath(field.Path) + " has the value of a Secret, which would be committed in plaintext; refer to that Secret instead"
+			return w.app.shownPath(field.Path) + " would put a value from a Secret into git in plaintext; reference that Secret instead"
 		}
 	}
 	return ""

@@ -32,7 +32,7 @@ func changeOnlyImages(ctx context.Context, repo appedit.Repo, wanted []wantedObj
 	}
 	for _, a := range apps { // This comes before the error, since the proof fails if one entry was given two tags.
 		if unwanted := a.unwantedImages(wanted); unwanted != nil {
-			const format = "editing a shared image setting would give the wrong tag to %s; first set that image separately, with values --set or by hand"
+			const format = "this container shares its image setting with %s, but the two need different tags; give each container its own setting first"
 			a.giveUp(fmt.Sprintf(format, phrase.List(unwanted, maxChoices)))
 			isOutdated = true
 		}
@@ -105,7 +105,7 @@ func splitNotes(images []appedit.PromotedImage, changed []appedit.ObjectName) []
 		for _, other := range images {
 			isSplit := missed.App == other.App && missed.Before == other.Before && missed.After != other.After
 			if isSplit && !slices.Contains(changed, missed.ObjectName) {
-				const format = "%s in %s and %s in %s currently share one image setting. To get different tags, each needs its own key or line."
+				const format = "The containers %s (%s) and %s (%s) get their image from the same setting, so they cannot have different tags."
 				return []string{fmt.Sprintf(format, missed.Container, missed.Object, other.Container, other.Object)}
 			}
 		}

@@ -46,7 +46,7 @@ func wantedAtMirrors(mirrors workload.Mirrors, targets []Target) (wanted []wante
 		wanted = append(wanted, wantedObject{Target: t, want: want, mirrors: mirrors})
 	}
 	if wanted == nil {
-		return nil, finding.Errorf("the selected workloads have no image from %s; list their images with %s",
+		return nil, finding.Errorf("the selected workloads have no image from the registry %s; list their images with %s",
 			strings.Join(mirrors.Sources(), " or "), finding.Command("kubectl apl get --images"))
 	}
 	return wanted, nil

@@ -21,15 +21,15 @@ func (t Target) explain(err error) error {
 	if !ok {
 		return fmt.Errorf("%s: %w", t.Name(), err)
 	}
-	cause := fmt.Errorf("%s of the app %s: %w", t.Name(), t.app.Name, err)
+	cause := fmt.Errorf("%s in the app %s has no field for %s", t.Name(), t.app.Name, missing.Field)
 	if _, isPatched := workload.PatchOf(t.Object); !isPatched {
 		return finding.Errorf("%w; change the object with %s", cause, t.editCommand())
 	}
 	configMap, inPatch := t.inPatch(treediff.Path{{Key: missing.Field}})
 	if inPatch != nil {
-		return finding.Errorf("%w, which its pods get from %s; change that with %s", cause, configMap.Name(), configMap.editCommand())
+		return finding.Errorf("%w; its pods get that setting from %s, which you can change with %s", cause, configMap.Name(), configMap.editCommand())
 	}
-	return finding.Errorf("%w; look for a key with %s", cause, t.app.command("values", "--search "+finding.ShellQuote(missing.Field)))
+	return finding.Errorf("%w; look for a matching chart value with %s", cause, t.app.command("values", "--search "+finding.ShellQuote(missing.Field)))
 }
 
 // editCommand returns the command that opens the object in an editor.
@@ -79,7 +79,7 @@ func (f *finder) unmovedCollector(name workload.Name, known []Target) finding.Ad
 		}
 		hasMoved := slices.ContainsFunc(moved, func(artifacts app.ID) bool { return artifactapps.Owner(artifacts) == c.app.ID })
 		if !hasMoved && c.app.Chart.FilesWith(crd) != nil {
-			const advice = ", but the name matches %s. That object may be one of the artifacts (extra objects) of %s, which are not in git yet; to preview moving them to git, run %s"
+			const advice = ". It looks like a pod of %s, which may be among the extra objects of %s that are not in git yet; to plan their move to git, run %s"
 			return finding.Advicef(advice, workload.NameOf(collector), ref.Name, finding.Command("kubectl apl migrate", ref.Name, "--with-artifacts", "--dry-run"))
 		}
 	}

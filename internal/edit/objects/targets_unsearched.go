@@ -154,7 +154,7 @@ func (e unsearchedError) Advice() finding.Advice {
 		const format = "%s, and the Application of %s is not in this repository; pass that Application with -f"
 		return finding.Advicef(format, missed, first.app.Name)
 	case lacksChart:
-		return finding.Advicef("charts are missing for %s, which may contain %s%s; %s", count, e.object, others, move.FetchCharts())
+		return finding.Advicef("cannot search %s for %s%s, because charts are missing; %s", count, e.object, others, move.FetchCharts())
 	}
 	if errors.Is(first.err, chart.ErrUnreachable) || errors.Is(first.err, render.ErrUnavailable) {
 		return finding.Advicef("%s could not be searched for %s%s: %v", count, e.object, others, first.err)

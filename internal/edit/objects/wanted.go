@@ -131,7 +131,7 @@ func (w wantedObject) missedAsMasked(field treediff.Path) appedit.MissedField {
 	if text, _ := treediff.At(w.Object.Tree, field).(string); strings.Contains(strings.TrimSpace(text), "\n") {
 		return w.missed(field, "a line of this text contains a secret or a randomly generated value; change the other lines with kubectl apl edit, or refer to a Secret")
 	}
-	return w.missed(field, "this field contains a secret or a randomly generated value; refer to a Secret instead")
+	return w.missed(field, "this field contains a secret or a randomly generated value; put the value in a Secret instead")
 }
 
 // asTheyAre returns a wanted object that stands for an app without any change. Such an edit still pushes an earlier commit.

@@ -192,7 +192,7 @@ func (r Request) whyNotLast(chosen string) func(context.Context, string) (string
 		if err != nil || newer == "" {
 			return "", err
 		}
-		return fmt.Sprintf("the last change is now commit %.10s", newer), nil
+		return fmt.Sprintf("the app has a newer change (commit %.10s)", newer), nil
 	}
 }
 

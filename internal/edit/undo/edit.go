@@ -47,7 +47,7 @@ func (e editor) edit(ctx context.Context) (err error) {
 		return err
 	}
 	for _, c := range conflicts { // No undo takes back a commit of the platform first, so the user is asked instead.
-		message := "this also undoes a later change to " + c.Key + " in " + c.App.String()
+		message := "this also undoes a later change to the key " + c.Key + " in " + c.App.String()
 		e.Warn(finding.Finding{Rule: RuleOverwrites, Severity: finding.Warning, Message: message})
 	}
 	return nil
@@ -65,7 +65,7 @@ func (e editor) checkUnfinished(ctx context.Context) error {
 	if err != nil || why == "" {
 		return err
 	}
-	const format = "commit %.10s from an earlier run was not pushed, because %s; revert the unpushed commit with %s, or push it with %s"
+	const format = "your earlier undo (commit %.10s) was not pushed, because %s; cancel it with %s, or push it anyway with %s"
 	back := finding.Git(e.dir, "revert", fmt.Sprintf("%.10s", e.DoneBy))
 	return objecthistory.NotLastError{Cause: finding.Errorf(format, e.DoneBy, why, back, e.Retry.With("--push"))}
 }

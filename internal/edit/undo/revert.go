@@ -52,7 +52,7 @@ func (e editor) editObjects(ctx context.Context) error {
 		return err
 	}
 	if len(undo.LeftOut) > 0 {
-		e.caution("Nothing is reverted in " + phrase.List(undo.LeftOut, few) + ".")
+		e.caution("The undo leaves out " + phrase.List(undo.LeftOut, few) + ".")
 	}
 	if err := e.revertFiles(ctx, chosen); err != nil {
 		return err
@@ -242,7 +242,7 @@ func (e editor) search(ctx context.Context, revert appedit.Revert, outcomes []ob
 	}
 	staying := group.Where(shared, func(file string) bool { return !e.Writes(file) })
 	if len(staying) > 0 && e.repo.File == "" {
-		e.caution("The commit's changes to " + phrase.List(staying, few) + " are not reverted, because other apps use them.")
+		e.caution("The commit's changes to " + phrase.List(staying, few) + " are left out of the undo, because other apps use them.")
 	}
 	return nil
 }

@@ -34,7 +34,7 @@ func Try(ctx context.Context, clone *gitlog.Repo, last *objecthistory.Undo, opti
 	case d.Answer == decision.Refuse && decision.ClassOf(d.Causes[0]) == rules.Unchecked:
 		return WayBack{Command: result.Retry, Note: "This command only previews the undo, because " + d.Causes[0].Message + "."}
 	case result.Refused(), d.Answer == decision.Refuse:
-		return WayBack{Note: "The last change cannot be reverted automatically. Run undo to see why."}
+		return WayBack{Note: "The newest change cannot be reverted automatically. The undo command explains why."}
 	case d.Answer == decision.Ask:
 		return WayBack{Command: result.Retry, Note: "This command only previews the undo. Writing the undo needs your confirmation, because " + d.Causes[0].Message + "."}
 	}

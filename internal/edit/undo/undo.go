@@ -133,9 +133,9 @@ func (c change) describe(request appedit.EditRequest) *Result {
 		return r
 	}
 	r.Request.Reason, r.Request.Mark = messageOf(request.Reason, commit.Subject, mark)
-	r.Preface = fmt.Sprintf("This reverts %.10s by %s: %s", commit.ID, commit.Author, commit.Subject)
+	r.Preface = fmt.Sprintf(`This reverts commit %.10s by %s, "%s".`, commit.ID, commit.Author, commit.Subject)
 	if undone := c.bringsBack(); undone != "" {
-		r.Caution = "This reverts an undo, so the change of " + undone + " is reapplied."
+		r.Caution = "You are reverting an undo, so this restores the change of commit " + undone + "."
 	}
 	if c.objects != nil {
 		const format = "Nothing to do: the fields that %.10s has changed in %s already have their earlier values."

@@ -156,7 +156,7 @@ func (v *validator) mistakesIn(file *textFile) (found []finding.Finding) {
 		severity = finding.Error
 	}
 	for _, mistake := range invalid[:min(len(invalid), maxMistakes)] {
-		add(mistake, severity, "fix the file: Argo CD cannot render the app")
+		add(mistake, severity, "correct the file; until you do, Argo CD cannot render the app")
 	}
 	return found
 }

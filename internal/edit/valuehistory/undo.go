@@ -37,7 +37,7 @@ func (h *History) undo(n *node, entry *Entry, changes []change, dir string) (com
 	case flags != "" && isOnlyValues:
 		return finding.Command("kubectl apl values "+target+flags, "--push"), note
 	case entry.Event == Added, entry.Event == Returned:
-		return finding.Command("kubectl apl rollback", target, "--push"), "This command moves all of the app's values back into its Application, as inline values."
+		return finding.Command("kubectl apl rollback", target, "--push"), "The rollback command undoes the app's migration, so its values are inline in the live Application again."
 	case entry.Cause == Rollback:
 		return finding.Command("kubectl apl migrate", target, "--push"), ""
 	case n.isUpgrade():

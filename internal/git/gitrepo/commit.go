@@ -10,6 +10,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/go-git/go-git/v5/plumbing/filemode"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // Land commits the changes with Save and returns the commit ID. If keep is true, it only writes them to the work tree,
@@ -25,13 +27,10 @@ func (r *Repo) Land(ctx context.Context, changes []Change, message string, keep 
 	} else if err = r.Check(ctx, changes, true); err == nil {
 		err = r.Write(ctx, changes)
 	}
-	switch {
-	case err == nil:
-		return hash, nil
-	case len(changes) == 1:
-		return hash, fmt.Errorf("%s 1 file: %w", verb, err)
+	if err == nil || hash != "" { // An error after the commit says so itself.
+		return hash, err
 	}
-	return hash, fmt.Errorf("%s %d files: %w", verb, len(changes), err)
+	return "", fmt.Errorf("cannot %s %s: %w", verb, finding.Count(len(changes), "file"), err)
 }
 
 // Save writes the changes, commits only them on the current branch, and returns the commit ID. Other staged changes

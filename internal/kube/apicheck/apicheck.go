@@ -28,7 +28,7 @@ import (
 const (
 	noDefinition       = dryrun.NoDefinition
 	unusableDefinition = "unusable CRD"
-	noValidation       = "no rules for the kind"
+	noValidation       = dryrun.NoValidation
 	featureGate        = "depends on a feature gate"
 	failed             = "the check failed"
 )

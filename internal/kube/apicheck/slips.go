@@ -18,7 +18,7 @@ func outsideMetadata(object map[string]any, gvk schema.GroupVersionKind) (proble
 		isOwnField := key == "labels" && gvk.Group == "template.openshift.io"
 		if object[key] != nil && !isOwnField {
 			problems = append(problems, dryrun.Problem{
-				Type: dryrun.Suspect, At: values.Path{}.Key(key), Message: "the field is at the same level as metadata, where it has no effect", Next: "indent it below metadata",
+				Type: dryrun.Suspect, At: values.Path{}.Key(key), Message: "the field " + key + " has no effect outside metadata", Next: "indent it below metadata",
 			})
 		}
 	}
@@ -32,7 +32,7 @@ func inBuiltInGroup(gvk schema.GroupVersionKind) []dryrun.Problem {
 	}
 	return []dryrun.Problem{{
 		Type: dryrun.Suspect, At: values.Path{}.Key("apiVersion"), Next: "kubectl api-resources lists the apiVersion of each kind",
-		Message: "this API group is built into Kubernetes, but does not have this kind in this API version",
+		Message: "Kubernetes has no kind " + gvk.Kind + " in the API version " + gvk.GroupVersion().String(),
 	}}
 }
 

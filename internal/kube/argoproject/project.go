@@ -45,7 +45,7 @@ type Refusal struct {
 }
 
 func (p Project) refusal(at values.Path, format string, args ...any) Refusal {
-	return Refusal{At: at, Message: "the project " + p.Name + " does not permit " + fmt.Sprintf(format, args...)}
+	return Refusal{At: at, Message: "the AppProject " + p.Name + " does not permit " + fmt.Sprintf(format, args...)}
 }
 
 // RefusesApp returns what the project has against the spec of an Application. With any refusal, Argo CD does not even

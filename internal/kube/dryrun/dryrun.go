@@ -56,8 +56,15 @@ type Result struct {
 	DiffFails bool
 }
 
-// NoDefinition is the reason in Result.Unchecked for a custom resource whose CRD is not known.
-const NoDefinition = "no CRD"
+// These are some of the reasons in Result.Unchecked.
+const (
+	// NoDefinition is for a custom resource whose CRD is not known.
+	NoDefinition = "no CRD"
+	// NoValidation is for a built-in kind whose validation is not part of this program.
+	NoValidation = "no rules for the kind"
+	// OnlyMetadata is for a manifest that has no other field.
+	OnlyMetadata = "only metadata"
+)
 
 // Refused reports whether the API server refuses the object.
 func (r Result) Refused() bool {

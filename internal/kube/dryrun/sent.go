@@ -100,7 +100,7 @@ func (c Change) asPatchOfMetadata(result Result) Result {
 	if !slices.ContainsFunc(result.Problems, isLacking) {
 		return result
 	}
-	result.Unchecked = "only metadata"
+	result.Unchecked = OnlyMetadata
 	result.Problems = append(slices.DeleteFunc(slices.Clone(result.Problems), isLacking), Problem{
 		Type: Suspect, At: values.Path{}.Key("metadata"), Message: "the manifest has only metadata, so the sync fails unless the object exists",
 		Next: "add its other fields; if the object exists, set the sync options ServerSideApply=true,Validate=false",

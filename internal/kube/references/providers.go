@@ -193,7 +193,7 @@ func SealOf(o manifest.Object) (seal Seal) {
 	}
 	switch {
 	case hasScope("cluster-wide"):
-		seal.For = "the whole cluster"
+		seal.For = "cluster-wide use"
 	case hasScope("namespace-wide"):
 		seal.For = "the namespace " + o.ID.Namespace
 	default:

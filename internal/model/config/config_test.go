@@ -247,7 +247,7 @@ func TestParseErrors(t *testing.T) {
 		"UTF16": {
 			reason: "So is the encoding of a Windows shell.",
 			text:   "\xff\xfe{\x00}\x00",
-			want:   []string{".apl.yaml:1:1: invalid YAML: the text has a zero byte, as UTF-16 from a Windows shell has; save it as UTF-8"},
+			want:   []string{".apl.yaml:1:1: invalid YAML: the file contains a NUL character, so it is probably UTF-16; save it as UTF-8"},
 		},
 		"Conflict": {
 			reason: "So are the markers that git leaves.",

@@ -100,7 +100,7 @@ func (r *reader) file(root *yaml.Node) {
 func (r *reader) argoCD(n *yaml.Node) {
 	version, err := argoversion.Parse(n.Value)
 	if err != nil || n.Kind != yaml.ScalarNode {
-		r.problem(n, "unknown version of Argo CD", "write it as argocd version prints it, such as 3.5.13")
+		r.problem(n, "unknown version of Argo CD", "write a version number, such as 3.5.13")
 		return
 	}
 	r.config.ArgoCD = n.Value

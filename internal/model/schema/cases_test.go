@@ -46,7 +46,7 @@ func TestViolations(t *testing.T) {
 		"closed, as a subchart": {
 			reason: "Helm refuses its own global, and nobody finds it in a file",
 			schema: `{` + d7 + `"type":"object","additionalProperties":false,"properties":{"a":{"type":"integer"}}}`, values: "{a: 1, global: {}}",
-			want: []told{{"global", "additionalProperties", "unknown key: not allowed by the schema", globalNext}},
+			want: []told{{"global", "additionalProperties", "the schema does not allow this key", globalNext}},
 		},
 		"urn": {
 			reason: "Helm lets it pass", schema: `{` + d7 + `"properties":{"a":{"$ref":"urn:acme:x"}}}`, values: "a: {anything: 1}", warnings: 1,
@@ -79,9 +79,9 @@ func TestViolations(t *testing.T) {
 			reason: "the key that was meant is named", schema: `{"properties":{"c":{"additionalProperties":false,"properties":{"replicaCount":{},"image":{}},"patternProperties":{"^x-":{}}}}}`,
 			values: "c: {replicacount: 1, imagee: 2, zzzzzz: 3, x-a: 4}",
 			want: []told{
-				{"c.imagee", "additionalProperties", "unknown key: not allowed by the schema", `did you mean "image"?`},
-				{"c.replicacount", "additionalProperties", "unknown key: not allowed by the schema", `did you mean "replicaCount"?`},
-				{"c.zzzzzz", "additionalProperties", "unknown key: not allowed by the schema", ""},
+				{"c.imagee", "additionalProperties", "the schema does not allow this key", `did you mean "image"?`},
+				{"c.replicacount", "additionalProperties", "the schema does not allow this key", `did you mean "replicaCount"?`},
+				{"c.zzzzzz", "additionalProperties", "the schema does not allow this key", ""},
 			},
 		},
 		"a key's name": {

@@ -57,9 +57,9 @@ func TestForChart(t *testing.T) {
 			reason: "paths begin at the root", values: "{name: 1, db: {a: x, global: {}, cache: {b: 1}}}",
 			want: []told{
 				{"db.a", "type", "expected integer, but got string", ""},
-				{"db.cache", "additionalProperties", "unknown key: not allowed by the schema", ""},
-				{"db.cache.b", "additionalProperties", "unknown key: not allowed by the schema", ""},
-				{"db.global", "additionalProperties", "unknown key: not allowed by the schema", globalNext},
+				{"db.cache", "additionalProperties", "the schema does not allow this key", ""},
+				{"db.cache.b", "additionalProperties", "the schema does not allow this key", ""},
+				{"db.global", "additionalProperties", "the schema does not allow this key", globalNext},
 				{"name", "type", "expected string, but got number", quotesNext},
 			},
 		},

@@ -178,7 +178,7 @@ func unknownKeys(v Violation, at, m map[string]any) []Violation {
 		}
 		one := v
 		one.Path = v.Path.Key(key)
-		one.Message = "unknown key: not allowed by the schema"
+		one.Message = "the schema does not allow this key"
 		one.Next = finding.Prose(globalHint(one.Path))
 		if near := phrase.Nearest(key, names); near != "" && one.Next == "" {
 			one.Next = finding.Advicef("did you mean %q?", shorten(near))

@@ -33,6 +33,9 @@ type Rule struct {
 	Doc string
 }
 
+// NameRule adds the detector's rule to the message of a finding that has a more general rule, such as values-secret.
+func NameRule(message, rule string) string { return message + ", found by the rule " + rule }
+
 // Rules returns all rules, most specific first. The gitleaks rules share the single entry RuleGitleaks.
 func Rules() []Rule {
 	return []Rule{
@@ -47,7 +50,7 @@ func Rules() []Rule {
 		{RuleArgument, "plaintext value in a secret-like command-line argument"},
 		{RuleJavaProperty, "plaintext value in a secret-like Java system property"},
 		{RuleAssignment, "plaintext value assigned to a secret-like name"},
-		{RuleRendered, "generated plaintext value that the chart puts into a Secret"},
+		{RuleRendered, "probable password in plaintext (the chart puts it into a Secret)"},
 		{RuleUnscanned, "cannot scan for secrets: too large, too deep or too many aliases"},
 		{RuleGitleaks, "secret matched by a gitleaks rule"},
 	}
@@ -74,7 +77,7 @@ func describe(h Hit) (message string, next finding.Advice) {
 	}
 	switch {
 	case h.Severity == finding.Info:
-		return message + " (placeholder)", "make sure it is replaced before use"
+		return message + " (probably a placeholder)", "make sure it is replaced before use"
 	case h.unfinished():
 		return message, "shorten it, or commit it to git: " + finding.Command("kubectl apl validate") + " has no such limit"
 	case h.Rule == RuleUnscanned:

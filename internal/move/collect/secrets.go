@@ -56,7 +56,7 @@ func findSecrets(settings *config.Config, detector *secret.Detector, id app.ID, 
 	for _, hit := range detector.ScanText(text) {
 		found = append(found, finding.Finding{
 			Rule: check.RuleSecret, Severity: hit.Severity, App: id.String(), File: name, Line: hit.Line,
-			Message: "(" + hit.Rule + ") plaintext secret", Next: secretNext, Secret: finding.Secret{Rule: hit.Rule},
+			Message: secret.NameRule("plaintext secret", hit.Rule), Next: secretNext, Secret: finding.Secret{Rule: hit.Rule},
 		})
 	}
 	return secretErrors(found)

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check"
@@ -93,7 +94,7 @@ func (c checker) environment(ctx context.Context, e *Environment, checked *[]fin
 	files, err := c.valueFiles(ctx, c.Renderer, e)
 	if err != nil && (c.Charts != nil || !errors.Is(err, chart.ErrOffline)) {
 		return []finding.Finding{{Rule: ruleRender, Severity: finding.Error, App: e.ID(), File: cmp.Or(e.identity, e.declared).file.doc.Name,
-			Message: "cannot read the values: " + err.Error(), Next: "correct the error; if the gitops repo is not available, pass --fetch or clone it into the --apps folder"}}
+			Message: "cannot read the values: " + err.Error(), Next: "correct the error; if the app's repository is missing here, pass --fetch or clone it into the --apps folder"}}
 	}
 	if err == nil && len(files) == 0 && e.gitopsRepo() != "" { // Argo CD silently ignores a wrong folder
 		found = append(found, finding.Finding{Rule: ruleRender, Severity: finding.Warning, App: e.ID(), File: e.identity.file.doc.Name,
@@ -107,7 +108,7 @@ func (c checker) environment(ctx context.Context, e *Environment, checked *[]fin
 		doc, more := c.rules.Text(app.ID{Namespace: e.App, Release: e.Name}, file.name, file.text)
 		if file.cached {
 			more = append(more, finding.Finding{Rule: ruleRender, Severity: finding.Warning, App: e.ID(),
-				Message: "the values are from an earlier fetch, and may be out of date", Next: "pass --fetch"})
+				Message: "the values come from a cached copy of the repository, and may be out of date", Next: "pass --fetch"})
 		}
 		c.texts.Store(file.name, file.text)
 		layers, found = append(layers, doc), append(found, more...)
@@ -126,7 +127,7 @@ func (c checker) environment(ctx context.Context, e *Environment, checked *[]fin
 	if e.Pending != nil {
 		for _, f := range c.checkChart(ctx, e, *e.Pending, layers) {
 			if !slices.Contains(found, f) {
-				f.Message += " (with the pending upgrade to chart revision " + e.Pending.Chart[Revision] + ")"
+				f.Message = "after the pending upgrade to " + strconv.Quote(e.Pending.Chart[Revision]) + ", " + f.Message
 				found = append(found, f)
 			}
 		}
@@ -159,7 +160,7 @@ func (c checker) load(ctx context.Context, e *Environment, ref Resolved) (loaded
 	case err == nil:
 		return loaded, nil
 	case errors.Is(err, chart.ErrOffline):
-		next = "pass --fetch to download this revision, because --charts DIR is used only for the chart's default revision"
+		next = "pass --fetch to download this revision, because --charts DIR does not cover pinned revisions"
 	}
 	return nil, []finding.Finding{failure(check.RuleChart, e, ref, err, finding.Prose(next))}
 }

@@ -76,7 +76,7 @@ func (p *Plan) checkOld(a *App) {
 			"change the template of the ApplicationSet")
 	case moved:
 		a.refuse(RuleOwned, "the release has moved to git as an app, and the root app would recreate its Application",
-			"take it back first: "+artifactapps.TakeBack())
+			"roll it back first: "+artifactapps.TakeBack())
 	case owner != "" && owner != a.Application:
 		a.refuse(RuleOwned, fmt.Sprintf("Application %s syncs the Application and would recreate it", owner),
 			finding.Prose("remove it from "+owner))

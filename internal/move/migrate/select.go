@@ -146,7 +146,7 @@ func (d *decision) warnOfGitHost() {
 	}
 	next := finding.Prose("leave it out, so that it stays inline")
 	if d.hasMoved(d.source, d.id) {
-		next = "take it back: " + finding.Command("kubectl apl rollback", d.id.String(), "--push")
+		next = "roll it back: " + finding.Command("kubectl apl rollback", d.id.String(), "--push")
 	}
 	d.add(finding.Finding{Rule: inventory.RuleGitHost, Severity: finding.Warning, Next: next,
 		Message: "the app serves the values repo: once moved, Argo CD cannot restore it while git is down"})

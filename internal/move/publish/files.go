@@ -157,7 +157,7 @@ func (p *planner) compare(i *artifact.Item, at layout.Object) error {
 			"commit the file's removal, or remove the resource from the release")
 	case file.contains(id):
 		if field := claimChange(*file.object, i.Object); field != "" {
-			return refuse(ruleImmutable, field+" is immutable on an existing claim",
+			return refuse(ruleImmutable, field+" is immutable on an existing PVC",
 				"restore the setting; to replace the volume and lose its data, edit the file yourself")
 		}
 		r.add(i, Change, path, "")

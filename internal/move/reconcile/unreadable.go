@@ -68,7 +68,7 @@ func (d *decision) checkUserFiles() error {
 		return nil // planCustom has warned of it
 	}
 	if _, err := d.in.Config.Helm.Parse(file, text); err != nil {
-		d.add(valuesinput.Unreadable(err, "fix the file: Argo CD cannot render the app"))
+		d.add(valuesinput.Unreadable(err, "correct the file; until you do, Argo CD cannot render the app"))
 	}
 	return nil
 }

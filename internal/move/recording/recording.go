@@ -175,7 +175,7 @@ func readWith(name string, read Files) (*Cluster, error) {
 	}
 	c := Cluster{name: name, files: read, applications: text}
 	if json.Unmarshal(encoded, &c) != nil || errText != nil || c.Digest != digest(text) {
-		return nil, finding.Errorf("the recording %s is incomplete or was edited; run %s again", name, finding.Command("kubectl apl record"))
+		return nil, finding.Errorf("the cluster recording in %q is incomplete or was edited; run %s again", name, finding.Command("kubectl apl record"))
 	}
 	return &c, nil
 }

@@ -122,8 +122,8 @@ func (r *reporter) disabled(id app.ID, e evidence) reason {
 	case on || !known:
 		return reason{}
 	case e.file && e.operator:
-		return r.cloneBehind(why + ", but its Application file is still in git, so apl-operator deletes the app with its data, " +
-			"and the root app creates it again")
+		return r.cloneBehind(why + ", but its Application file is still in git. As a result, apl-operator keeps deleting the app " +
+			"with its data, and Argo CD keeps recreating it")
 	case e.file:
 		return r.cloneBehind(why + ", but its Application file is still in git")
 	case e.live == nil:

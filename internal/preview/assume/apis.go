@@ -106,9 +106,9 @@ func (a APIs) Decisive(ctx context.Context, c *rendered.Comparison) (assumptions
 	if missed := a.missed(ctx, c); missed != nil {
 		versions := slices.Concat(a.present, missed)
 		if differences, _ := a.differencesWith(ctx, c, versions); showsMore(c, differences) {
-			return []result.Assumption{assumption("the cluster has "+phrase.List(missed, fewAPIs)+", and the change would have a smaller effect without that API", versions)}, versions
+			return []result.Assumption{assumption("the cluster has "+phrase.List(missed, fewAPIs)+", which this change uses", versions)}, versions
 		}
-		assumptions = append(assumptions, assumption("the cluster lacks "+phrase.List(missed, fewAPIs)+"; with that API, the change has a different effect", versions))
+		assumptions = append(assumptions, assumption("the cluster lacks "+phrase.List(missed, fewAPIs)+" (with that API, the change has a different effect)", versions))
 	}
 	if a.present != nil && a.differsWith(ctx, c, nil) {
 		assumptions = append(assumptions, assumption("the cluster has "+phrase.List(a.present, fewAPIs)+", since the repo renders the CRD", a.present))

@@ -33,11 +33,11 @@ func TestAPIs(t *testing.T) {
 		return "{{ if " + condition + " }}\n" + configMap("web", "{{ .Values.size }}") + "{{ end }}\n---\n" + configMap("fixed", "1")
 	}
 	lacks := func(apis, flag string) result.Assumption {
-		detail := "the cluster lacks " + apis + "; with that API, the change has a different effect"
+		detail := "the cluster lacks " + apis + " (with that API, the change has a different effect)"
 		return result.Assumption{Kind: result.AssumedAPI, Detail: detail, Flag: "--api-versions " + flag}
 	}
 	needs := func(apis, flag string) result.Assumption {
-		return result.Assumption{Kind: result.AssumedAPI, Detail: "the cluster has " + apis + ", and the change would have a smaller effect without that API", Flag: "--api-versions " + flag}
+		return result.Assumption{Kind: result.AssumedAPI, Detail: "the cluster has " + apis + ", which this change uses", Flag: "--api-versions " + flag}
 	}
 	offers := func(api string) result.Assumption {
 		detail := "the cluster has " + api + ", since the repo renders the CRD"

@@ -143,7 +143,7 @@ func (g *guess) placeOnDemand(r guesser) {
 // assumption returns what a report says of the guess.
 func (g *guess) assumption() result.Assumption {
 	if g.set == nil {
-		return result.Assumption{Kind: result.AssumedApplication, Detail: "the preview assumes that an Application outside git deploys " + g.what, Flag: "-f with that Application"}
+		return result.Assumption{Kind: result.AssumedApplication, Detail: "an Application outside git deploys " + g.what, Flag: "-f with that Application"}
 	}
 	detail := "the ApplicationSet " + g.set.After.Name + " generates this app for "
 	if g.fit.path != "" && g.variant != "" {
@@ -163,7 +163,7 @@ func (g *guess) unknownOverrides(s *graph.Side) []result.Assumption {
 		return nil
 	}
 	const few = 2
-	return []result.Assumption{{Kind: g.assumption().Kind, Detail: "this is not overridden by " + phrase.List(files, few), Flag: g.assumption().Flag}}
+	return []result.Assumption{{Kind: g.assumption().Kind, Detail: "the app is not overridden by " + phrase.List(files, few), Flag: g.assumption().Flag}}
 }
 
 // place gives the guess a node on each side. On a side without the folder, the node has no objects.
@@ -220,7 +220,7 @@ func (g *guess) failure(ctx context.Context) error {
 	g.failsInWorkTree = after != nil && !graph.IsSkipped(after) && !g.isComponent()
 	switch {
 	case g.isComponent() && (worse != nil || g.isNeverIncluded()):
-		return errors.New("it is a component, and no kustomization that builds here includes it")
+		return errors.New("it is a Component, and no working kustomization includes it")
 	case g.isKustomization: // It takes no values, so the report can say of each side whether it builds.
 		return nil
 	}

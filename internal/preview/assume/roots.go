@@ -124,6 +124,6 @@ func (g *guess) takeOwnRoot(r guesser) {
 	if after == nil || after.Name != before.Name {
 		after = before
 	}
-	g.what = "the chart " + g.dir + ", with the spec that the chart renders for it by default"
+	g.what = "the chart " + g.dir + ", which manages its own Application"
 	g.place(r, before, after)
 }

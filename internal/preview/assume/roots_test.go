@@ -29,7 +29,7 @@ type guess struct{ Applies, Before, After string }
 
 // applies returns what an assumed Application is said to apply, such as "the folder web".
 func applies(n *graph.Node) string {
-	return strings.TrimPrefix(n.Assumptions[0].Detail, "the preview assumes that an Application outside git deploys ")
+	return strings.TrimPrefix(n.Assumptions[0].Detail, "an Application outside git deploys ")
 }
 
 // children lists the apps of a node as "name in namespace", with their destinations.
@@ -94,7 +94,7 @@ func TestRootCharts(t *testing.T) {
 		},
 		"a chart that renders its own Application gets that spec": {
 			base: chart("apps", "", app("root", "path: apps, helm: {parameters: [{name: web, value: enabled}]}")+"{{ if .Values.web }}\n---\n"+web+"{{ end }}"),
-			want: []guess{{"the chart apps, with the spec that the chart renders for it by default", "root in shop, web in shop", "root in shop, web in shop"}},
+			want: []guess{{"the chart apps, which manages its own Application", "root in shop, web in shop", "root in shop, web in shop"}},
 		},
 		"a chart that the app of another root reads is no root": {
 			base: join(chart("apps", "", app("addons", "path: addons")), chart("addons", "", web)),
@@ -111,7 +111,7 @@ func TestRootCharts(t *testing.T) {
 }
 
 func TestRootChartsByEnvironment(t *testing.T) {
-	const each = "the chart stages once for each environment's value file"
+	const each = "the chart stages, once per environment"
 	template := app("web-{{ .Values.stage }}", `path: shop, helm: {valueFiles: ["{{ .Values.stage }}.yaml"]}`)
 	shop := join(chart("shop", "", ""), files{"shop/dev.yaml": "", "shop/prod.yaml": ""})
 	stages := join(shop, chart("stages", "stage: none", template), files{"stages/values-dev.yaml": "stage: dev"})

@@ -213,4 +213,4 @@ func (p *Pair) fateWithoutCluster(f Fate) Fate {
 }
 
 // ErrNoCluster is the error of a set that has no apps for the assumed clusters.
-const ErrNoCluster ClustersError = "it generates nothing for the known clusters"
+const ErrNoCluster ClustersError = "the ApplicationSet generates no app, possibly because its clusters are not defined in git"

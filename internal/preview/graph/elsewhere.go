@@ -48,8 +48,8 @@ func (n *Node) otherURLOf(isHere func(name string) bool) error {
 			isUnreadOverlay := changeset.HasKustomization(s.Tree, place.Path) && !s.Graph.readHere()[s.Kustomizations().ByFolder[place.Path].File]
 			if s.Resembles(place.URL) || len(s.Graph.readHere()) == 0 || isUnreadOverlay {
 				url := argocd.RedactURL(place.URL)
-				next := finding.Advicef("pass --repo-map %s=. if that URL is this repo, or else map the URL to its own clone", url)
-				return finding.WithNext(render.Unsupported("%s matches no remote of this clone, although the clone has the app's files", url), next)
+				next := finding.Advicef("pass --repo-map %s=DIR, where DIR is your clone of that repository", url)
+				return finding.WithNext(render.Unsupported("the app's repoURL %s is not a remote of this clone, although the app's files are here", url), next)
 			}
 		}
 	}

@@ -80,7 +80,7 @@ func (in *Input) renderApplied(ctx context.Context, options render.Options) ([]m
 }
 
 // VersionAdvice is the next step for the results of Node.VersionWarnings.
-const VersionAdvice = "set your Argo CD version in .apl.yaml, as argocd: MAJOR.MINOR.PATCH"
+const VersionAdvice = "add your Argo CD version to .apl.yaml, in a line like argocd: 3.6.3"
 
 // VersionWarnings says why only some versions of Argo CD render the node's sources. The node may be nil.
 func (n *Node) VersionWarnings() (messages []string) {

@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-var errLoop = finding.WithNext(limit.Errorf("its child Applications point back to the same source, more than %d levels deep", maxDepth), "correct their path")
+var errLoop = finding.WithNext(limit.Errorf("the app creates child Applications in a loop, more than %d levels deep", maxDepth), "correct the path of the child Applications")
 
 // followLoops fails a node whose children render their own source again and again under new names. Loading level by
 // level would take exponential time to reach maxDepth, so it follows such children to the bottom at once. A source may

@@ -108,7 +108,7 @@ func (x *index) missingNamespace(ctx context.Context, p *graph.Pair, o manifest.
 	next = cmp.Or(question(meant), next)
 	isSwapped := x.isSwapped(ctx, p, o.ID)
 	if isSwapped {
-		next = "check whether its name and its namespace are swapped"
+		next = "check whether the object's name and namespace are swapped"
 	}
 	if x.knowsNamespaces(p) {
 		reason := "the cluster has no namespace " + namespace + ", and no app creates it"
@@ -118,7 +118,7 @@ func (x *index) missingNamespace(ctx context.Context, p *graph.Pair, o manifest.
 	if meant != "" || isSwapped {
 		severity = finding.Warning
 	}
-	message := nameOf(o.ID) + ": no app creates or uses the namespace " + namespace + ", so the sync fails unless it exists"
+	message := nameOf(o.ID) + " needs the namespace " + namespace + ", which no app creates; the sync fails unless that namespace already exists"
 	return newNote(p, RuleUnknownNamespace, severity, message, finding.Prose(next)).about(o)
 }
 
@@ -146,7 +146,7 @@ func (x *index) refusedNamespace(ctx context.Context, p *graph.Pair) (problems [
 		if len(invalid.At) > 1 && !invalid.At.HasPrefix(metadataField("name")) {
 			at = append(values.PathOf("spec", "syncPolicy", "managedNamespaceMetadata"), invalid.At[1:]...)
 		}
-		risk := newRisk(syncrisk.Refused, at, "the app's Namespace is invalid: "+invalid.Message, invalid.Next, p.AwaitedSync())
+		risk := newRisk(syncrisk.Refused, at, "the Namespace that Argo CD creates would be invalid: "+invalid.Message, invalid.Next, p.AwaitedSync())
 		problems = append(problems, Problem{Pair: p, Risk: risk, Blocks: "once its Namespace is valid"})
 	}
 	return problems

@@ -114,7 +114,7 @@ func (x *index) notPermitted(ctx context.Context, p *graph.Pair) (problems []Pro
 	}
 	problems = x.refusedByAll(ctx, p, p.After, now, objects)
 	if problems == nil && mayRefuseMore(earlier, now) {
-		return unlessRendered(ctx, p, "the project "+name+" is now more restrictive")
+		return unlessRendered(ctx, p, "the AppProject "+name+" becomes more restrictive")
 	}
 	if problems == nil || earlier == nil {
 		return problems
@@ -232,7 +232,7 @@ func (x *index) missingProject(ctx context.Context, p *graph.Pair, name string) 
 		return []Problem{{Pair: p, Risk: risk, Blocks: "once the project " + name + " exists"}}
 	}
 	if pruned := x.prunesProject(p, name); pruned != nil && name != "default" {
-		return refuse("the change deletes the project "+name, "", pruned.Condition)
+		return refuse("the change deletes the AppProject "+name, "", pruned.Condition)
 	}
 	if name == "default" || (p.Before.Destination() != nil && p.Before.App.Project() == name) {
 		return nil

@@ -126,7 +126,7 @@ func (x *index) newReferences(ctx context.Context, p *graph.Pair) (problems []Pr
 	}
 	if unknown != nil {
 		const few = 5
-		message := "nothing that was rendered provides " + phrase.List(unknown, few)
+		message := "the app refers to " + phrase.List(unknown, few) + ", which no rendered app creates"
 		next := "create them before this syncs"
 		if len(unknown) == 1 {
 			next = "create the " + unknown[0] + " before this syncs"
@@ -195,7 +195,7 @@ func (x *index) hint(p *graph.Pair, r references.Reference, alike []references.O
 		return cmp.Or(question(intended(r.Part, offer.Parts)), "available: "+cmp.Or(phrase.List(offer.Parts, few), "none"))
 	}
 	if file := x.unlistedFile(p, r); file != "" {
-		return "no kustomization of the app lists " + file + ", which defines the missing object"
+		return "add " + file + ", which defines the missing object, to a kustomization of the app"
 	}
 	var names []string
 	for _, offer := range alike {

@@ -126,7 +126,7 @@ func Unjudged(problems []Problem) map[*graph.Pair]error {
 // its objects have to be judged again.
 func unlessRendered(ctx context.Context, p *graph.Pair, change string) []Problem {
 	if _, err := p.After.Objects(ctx); graph.IsSkipped(err) {
-		return []Problem{{Pair: p, Unjudged: fmt.Errorf("%w (%s)", err, change)}}
+		return []Problem{{Pair: p, Unjudged: fmt.Errorf("%s, which may affect this app, but %w", change, err)}}
 	}
 	return nil
 }

@@ -159,7 +159,7 @@ func (x *index) sharedWith(ctx context.Context, p, other *graph.Pair, e syncrisk
 		} else if after == nil {
 			condition = "until " + other.Name() + " has pruned it"
 		}
-		reason := "the app " + other.Name() + " also applies this object, and this app has " + syncrules.FailOnSharedOption
+		reason := "the object already belongs to the app " + other.Name() + ", and " + p.Name() + " has the sync option " + syncrules.FailOnSharedOption
 		risk := newRisk(syncrisk.Refused, metadataField("name"), reason, "", condition)
 		return []Problem{{Pair: p, Object: o, Risk: risk, Blocks: "once no object is shared"}}
 	case after == nil:

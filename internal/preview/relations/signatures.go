@@ -20,7 +20,7 @@ func (x *index) neededSignature(ctx context.Context, p *graph.Pair) []Problem {
 	for _, in := range p.After.Inputs {
 		isLenient := func(d definedProject) bool { return !d.DemandsSignature(in.RepoURL) }
 		if len(in.Reads.Paths) > 0 && definitions != nil && !slices.ContainsFunc(definitions, isLenient) {
-			message := "the project " + name + " requires signed commits, so an unsigned commit blocks the sync of all its apps on this branch"
+			message := "the AppProject " + name + " requires signed commits, so an unsigned commit blocks the sync of all its apps on this branch"
 			return []Problem{newNote(p, syncrisk.RuleUnsigned, finding.Info, message, "sign with one of the project's keys: git config commit.gpgSign true")}
 		}
 	}

@@ -117,10 +117,10 @@ func TestCompare(t *testing.T) {
 		"a new app":       {nil, folder, outcome{Differences: []string{"added web"}}},
 		"a removed app":   {folder, files{"app.yaml": removed}, outcome{Differences: []string{"removed web"}}},
 		"a side that fails loses no objects": {
-			folder, files{"web/map.yaml": removed}, outcome{After: "failed: the repo has no folder web"},
+			folder, files{"web/map.yaml": removed}, outcome{After: `failed: the repo has no folder "web"`},
 		},
 		"a mended app has no known differences": {
-			files{"app.yaml": folder["app.yaml"]}, edit, outcome{Before: "failed: the repo has no folder web"},
+			files{"app.yaml": folder["app.yaml"]}, edit, outcome{Before: `failed: the repo has no folder "web"`},
 		},
 		"a destination that loses its cluster": {
 			folder, files{"app.yaml": strings.Replace(folder["app.yaml"], "name: in-cluster, ", "", 1)},
@@ -169,7 +169,7 @@ func TestCompareRandomOutput(t *testing.T) {
 }
 
 func TestCompareDoubts(t *testing.T) {
-	const missing = "failed: the repo has no folder web"
+	const missing = `failed: the repo has no folder "web"`
 	owned := chart("apps", "", app("web", "path: web"))
 	passedOver := files{
 		"root.yaml": app("root", "path: apps"), "apps/map.yaml": configMap("apps", "1"),
@@ -184,11 +184,11 @@ func TestCompareDoubts(t *testing.T) {
 			join(owned, files{"web/map.yaml": configMap("web", "1")}), files{"web/map.yaml": removed}, outcome{After: missing},
 		},
 		"an app that a known app passes over does not fail": {
-			passedOver, files{"web/map.yaml": removed}, outcome{After: "not compared: if something applies apps/disabled/web.yaml, the app does not render"},
+			passedOver, files{"web/map.yaml": removed}, outcome{After: "not compared: the app is only deployed if something applies apps/disabled/web.yaml, and it does not render"},
 		},
 		"a set that selects none of the assumed clusters": {
 			nil, files{"set.yaml": clusterSet("web", "{selector: {matchLabels: {env: prod}}}", "web-app", "web")},
-			outcome{After: "not compared: it generates nothing for the known clusters"},
+			outcome{After: "not compared: the ApplicationSet generates no app, possibly because its clusters are not defined in git"},
 		},
 		"an app whose folder is named after the assumed cluster": {
 			nil, files{"set.yaml": clusterSet("fleet", "{}", "web", "clusters/{{name}}")},

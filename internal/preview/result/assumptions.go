@@ -18,8 +18,11 @@ type Assumption struct {
 	Flag string `json:"flag,omitempty"`
 }
 
-// IfDeployed is the condition of each risk and failure of an app that is only assumed to exist.
-const IfDeployed = "if the app is deployed as assumed"
+// IfDeployed is the condition of each risk of an app that is only assumed to exist.
+const IfDeployed = "if the app is deployed with the assumed settings"
+
+// GuessedSettings ends the message of each error of such an app.
+const GuessedSettings = " (assuming that the app is deployed, which git does not show)"
 
 // AssumptionKind classifies an Assumption by what is unknown.
 type AssumptionKind string

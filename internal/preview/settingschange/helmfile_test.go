@@ -107,8 +107,8 @@ func TestFollowedEditsAreMadeAgain(t *testing.T) {
 
 func TestPendingMigrationsAreNotCompared(t *testing.T) {
 	result := follow(t, platform(t), files{layout.SettingsFile: spec("version: v2")}, &smallCore{})
-	want := []settingschange.File{{Path: layout.VersionsFile, Reason: "apl-operator first migrates the settings, but the preview skips that step " +
-		"(values-changes.yaml of v2): 8 (customFunctions: moveClaims; relocations: apps.harbor.memory)"}}
+	want := []settingschange.File{{Path: layout.VersionsFile, Reason: "apl-operator first migrates the settings, which the preview does not do. " +
+		"In v2, values-changes.yaml has migration 8 (customFunctions: moveClaims; relocations: apps.harbor.memory)"}}
 	if diff := cmp.Diff(want, result.NotCompared); diff != "" {
 		t.Error(diff)
 	}
@@ -203,7 +203,7 @@ func TestSetting(t *testing.T) {
 func TestScreen(t *testing.T) {
 	const certificate = `"-----BEGIN CERTIFICATE-----\nMIIB+w==\n-----END CERTIFICATE-----\n"`
 	for name, tt := range map[string]struct{ file, text, problem string }{
-		"a line break can add a key to the helmfile": {harborSettings, spec(`enabled: "true\n    hooks: []"`), "harbor.yaml:3: the text has a line break"},
+		"a line break can add a key to the helmfile": {harborSettings, spec(`enabled: "true\n    hooks: []"`), "harbor.yaml:3, because the text has a line break"},
 		"so can one in a key":                        {harborSettings, spec(`"a\u2028b": c`), "line break"},
 		"or in a list":                               {harborSettings, spec(`a: [{b: "c\rd"}]`), "line break"},
 		"or in binary form":                          {harborSettings, spec(`a: !!binary YQpi`), "line break"},

@@ -33,8 +33,8 @@ func (r *Result) checkMigrations(before, after *round) {
 	case err != nil:
 		text = fmt.Sprintf("apl-operator's migrations of the settings are not applied, and %s of %s cannot be read", migrationsFile, after.version)
 	case len(pending) > 0:
-		text = fmt.Sprintf("apl-operator first migrates the settings, but the preview skips that step (%s of %s): %s",
-			migrationsFile, after.version, phrase.List(pending, stepsInReason))
+		text = fmt.Sprintf("apl-operator first migrates the settings, which the preview does not do. In %s, %s has %s",
+			after.version, migrationsFile, phrase.List(pending, stepsInReason))
 	default:
 		return
 	}
@@ -66,7 +66,7 @@ func (r *round) pendingMigrations() ([]string, error) {
 	for _, item := range changes {
 		change, _ := item.(map[string]any)
 		if number, _ := change["version"].(int); number > r.specVersion() {
-			pending = append(pending, fmt.Sprintf("%d (%s)", number, describeMigration(change)))
+			pending = append(pending, fmt.Sprintf("migration %d (%s)", number, describeMigration(change)))
 		}
 	}
 	return pending, nil

@@ -53,7 +53,7 @@ func (r *Repo) cutRange(ctx context.Context) error {
 	case start == "":
 		return fmt.Errorf("--base %q has no revision before the dots; name the target branch, as in main...HEAD", typed)
 	case end != "" && end != "HEAD" && end != "@":
-		return fmt.Errorf("--base %q ends at %q, but the other side is always the work tree; check out %[2]q, and pass --base %[3]q",
+		return fmt.Errorf("--base %q names two revisions, but diff always compares your work tree, and not %q; check out %[2]q, and pass --base %[3]q",
 			typed, end, start)
 	case !threeDots:
 		return fmt.Errorf("--base %q is a range of commits; pass --base %q", typed, start)
@@ -87,7 +87,7 @@ func (r *Repo) mergeBase(ctx context.Context, tip string) (string, error) {
 	case r.own.isShallow(ctx):
 		return "", fmt.Errorf("%q and HEAD have no common ancestor in this shallow clone; run git fetch --unshallow (in CI: fetch-depth: 0)", base)
 	default:
-		return "", fmt.Errorf("%q and HEAD have no common ancestor; check the name, or compare with its files: diff --base %[1]q --merge-base=false", base)
+		return "", fmt.Errorf("%q and HEAD have no common ancestor; check the name, or compare the two directly: diff --base %[1]q --merge-base=false", base)
 	}
 }
 

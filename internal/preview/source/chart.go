@@ -154,7 +154,7 @@ func (s *Side) standIn(ctx context.Context, mode Mode, src chart.Source, sameRep
 		return nil, err
 	}
 	substitute.inexact = true
-	substitute.note = fmt.Sprintf("using the files of %s as they are, so results may be wrong for %s", r.options.Charts, revision)
+	substitute.note = fmt.Sprintf("using the chart in %s, which may differ from the revision %s that the app deploys", r.options.Charts, revision)
 	return substitute, nil
 }
 
@@ -239,7 +239,7 @@ func incomplete(c *chart.Chart) error {
 	case !isIncomplete:
 		return nil
 	case errors.Is(err, chart.ErrOffline):
-		return needsFetch("charts' dependencies", fmt.Errorf("a dependency is %w: %s", ErrNotFetched, err.Missing), "pass --fetch")
+		return needsFetch("charts' dependencies", fmt.Errorf("a dependency is %w (%s)", ErrNotFetched, err.Missing), "pass --fetch")
 	case errors.Is(err, chart.ErrUnfit): // Argo CD cannot build an invalid chart either
 		return err
 	case errors.Is(err, chart.ErrNotFound) && !errors.Is(err, fetch.ErrUnknownAlias): // The server has answered.

@@ -66,7 +66,7 @@ func (s *Side) files(ctx context.Context, mode Mode, url, revision string) (*Tre
 	}
 	t, err := s.repo.download(ctx, mode, url, revision)
 	if local != nil && errors.Is(err, ErrUnavailable) && !s.repo.fetches(mode) {
-		cause := fmt.Errorf("%s is %w in the clone %s", argocd.ShortRevision(revision), ErrUnavailable, local.git.Dir)
+		cause := fmt.Errorf("the revision %s is %w in the clone %s", argocd.ShortRevision(revision), ErrUnavailable, local.git.Dir)
 		return nil, finding.WithNext(cause, "run git fetch --tags there, or pass --fetch")
 	}
 	return t, err
@@ -92,7 +92,7 @@ func (r *Repo) download(ctx context.Context, mode Mode, url, revision string) (*
 	src := chart.Source{RepoURL: url, Revision: revision}
 	if _, host, _ := parseURL(url); host == "" {
 		if !r.fetches(mode) || !r.trusts(url) {
-			cause := fmt.Errorf("%s is %w: it is not the URL of a server", urlmask.URL(url), ErrUnavailable)
+			cause := fmt.Errorf("%s is %w, because local repositories are not fetched", urlmask.URL(url), ErrUnavailable)
 			return nil, finding.WithNext(cause, "pass --repo-map URL=DIR")
 		}
 		if strings.HasPrefix(url, "/") {

@@ -167,7 +167,7 @@ func readGenerator(item any) (gen generator, err error) {
 	}
 	unknown, err := sigsjson.UnmarshalStrict(text, &generator{}, sigsjson.DisallowUnknownFields)
 	if field, ok := errors.AsType[sigsjson.FieldError](errors.Join(unknown...)); ok {
-		return gen, fmt.Errorf("%s is %w (supported types: list, git, clusters, matrix, merge)", field.FieldPath(), ErrUnsupported)
+		return gen, fmt.Errorf("%s is %w; the supported generators are list, git, clusters, matrix and merge", field.FieldPath(), ErrUnsupported)
 	}
 	return gen, cmp.Or(err, json.Unmarshal(text, &gen)) // templates see numbers as float64
 }

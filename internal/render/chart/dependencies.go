@@ -30,7 +30,8 @@ func (c *Chart) Incomplete() error {
 		return nil
 	}
 	why := cmp.Or(c.missing, errors.New("the dependencies were not fetched"))
-	return &IncompleteError{Missing: "charts/ is missing " + strings.Join(names, ", "), Cause: why}
+	slices.Sort(names)
+	return &IncompleteError{Missing: "charts/ is missing " + strings.Join(slices.Compact(names), ", "), Cause: why}
 }
 
 // IncompleteError says which dependencies a chart lacks, and why they could not be fetched.
@@ -53,8 +54,8 @@ func (c *Chart) Caveat() error {
 			}
 		}
 		if len(fitting) > 1 {
-			cause := fmt.Errorf("Helm picks one of the versions %s at random for the dependency %s",
-				strings.Join(slices.Sorted(maps.Keys(fitting)), ", "), cmp.Or(d.Alias, d.Name))
+			cause := fmt.Errorf("the dependency %q matches several versions in charts/ (%s), and Helm picks one at random",
+				cmp.Or(d.Alias, d.Name), strings.Join(slices.Sorted(maps.Keys(fitting)), ", "))
 			return finding.WithNext(cause, "narrow its version range")
 		}
 	}

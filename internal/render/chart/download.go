@@ -89,7 +89,7 @@ func downloadError(err error, login string) error {
 		return fmt.Errorf("%w: larger than %d MiB", ErrUnfit, large.Limit>>20)
 	}
 	if isNotFound(err) {
-		return fmt.Errorf("%w: the server has no such chart or version", ErrNotFound)
+		return notFound("the server has no such chart or version")
 	}
 	if response, ok := errors.AsType[*errcode.ErrorResponse](err); ok {
 		cause := fmt.Errorf("%w: the server returned %d %s", ErrUnreachable, response.StatusCode, http.StatusText(response.StatusCode))

@@ -36,7 +36,7 @@ func (s *Store) fromGit(ctx context.Context, source Source) (resolved, error) {
 	}
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		return resolved{}, fmt.Errorf("%w: %w", ErrNotFound, err)
+		return resolved{}, notFound("%w", err)
 	case err != nil:
 		return resolved{}, fmt.Errorf("%w: %w", ErrUnreachable, err)
 	}

@@ -48,10 +48,10 @@ func (s *Store) fromHelm(ctx context.Context, source reference) (resolved, error
 	}
 	version, err := index.Get(source.Chart, source.Revision)
 	if err != nil {
-		return resolved{}, fmt.Errorf("%w: the repository's index has no such chart or version", ErrNotFound)
+		return resolved{}, notFound("the repository's index has no such chart or version")
 	}
 	if len(version.URLs) == 0 {
-		return resolved{}, fmt.Errorf("%w: the repository's index has no URL for version %s", ErrNotFound, version.Version)
+		return resolved{}, notFound("the repository's index has no URL for version %s", version.Version)
 	}
 	if address := version.URLs[0]; strings.HasPrefix(address, ociScheme) {
 		registry, tagged := path.Split(address)

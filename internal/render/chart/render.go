@@ -96,7 +96,7 @@ func (c *Chart) render(ctx context.Context, in Rendering) ([]Document, error) {
 	case c.Incomplete() != nil: // Helm's engine would silently render without the subcharts
 		return nil, fmt.Errorf("%w: %w", ErrRender, c.Incomplete())
 	case !fits:
-		return nil, fmt.Errorf("%w: requires Kubernetes %s, got v%s",
+		return nil, fmt.Errorf("%w: it requires Kubernetes %s, but the version is v%s",
 			ErrRender, c.KubeVersion(), strings.TrimPrefix(in.KubeVersion, "v"))
 	}
 	own, coalesced, err := c.forTemplates(in.Values)
@@ -150,7 +150,7 @@ func redactTemplateError(c *chart.Chart, err error) error {
 		where = m[1]
 	}
 	if newer := helmengine.NewerFunction(err); newer != nil {
-		return fmt.Errorf("%s: parse error: %w", where, newer)
+		return fmt.Errorf("parse error in %s, because %w", where, newer)
 	}
 	what := "execution failed"
 	switch m := function.FindAllStringSubmatch(text, -1); {
@@ -163,13 +163,13 @@ func redactTemplateError(c *chart.Chart, err error) error {
 	case strings.HasPrefix(text, "execution error at"):
 		_, message, _ := strings.Cut(text, "): ")
 		if own := ownWords(c, message); own != "" {
-			return fmt.Errorf("%s: the chart rejects the values: %q", where, own)
+			return fmt.Errorf("a check in %s fails with the message %q", where, own)
 		}
-		what = "the chart rejects the values by calling fail or required"
+		return fmt.Errorf("a check in %s rejects the values; run helm template to see its message", where)
 	case strings.Contains(text, "parse error"):
 		what = "parse error"
 	}
-	return fmt.Errorf("%s: %s; run helm template for details", where, what)
+	return fmt.Errorf("%s in %s; run helm template for details", what, where)
 }
 
 // redactSchemaError reduces a validation error to the paths of the invalid values.

@@ -2,7 +2,6 @@ package chart
 
 import (
 	"context"
-	"fmt"
 	"path"
 )
 
@@ -12,7 +11,7 @@ func (s *Store) Repo(ctx context.Context, source Source) (*Located, error) {
 	source = Source{RepoURL: source.RepoURL, Revision: source.Revision, Path: "."}
 	t, err := s.tree(ctx, reference{Source: source, trust: s.trust})
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", source, err)
+		return nil, source.explain(err)
 	}
 	return &Located{root: t.dir, dir: ".", origin: t.origin, note: t.note}, nil
 }

@@ -1,7 +1,9 @@
 package chart
 
 import (
+	"cmp"
 	"errors"
+	"fmt"
 	"net/url"
 	"path"
 	"strings"
@@ -33,16 +35,33 @@ type Source struct {
 
 // String describes the source without credentials.
 func (s Source) String() string {
-	where := "path " + s.Path
-	if s.Chart != "" {
-		where = "chart " + s.Chart
+	location := redacted(s.RepoURL) + " at " + cmp.Or(s.Revision, "HEAD")
+	name := cmp.Or(s.Chart, s.Path)
+	if name == "" || name == "." {
+		return location
 	}
-	revision := s.Revision
-	if revision == "" {
-		revision = "HEAD"
-	}
-	return where + " of " + redacted(s.RepoURL) + " at " + revision
+	return "chart " + name + " of " + location
 }
+
+// explain returns an error of Locate with the source as its subject.
+func (s Source) explain(err error) error {
+	_, hasOnlyCause := errors.AsType[notFoundError](err)
+	switch {
+	case errors.Is(err, ErrOffline):
+		return fmt.Errorf("%s is %w", s, err)
+	case hasOnlyCause:
+		return fmt.Errorf("%s was not found: %w", s, err)
+	}
+	return fmt.Errorf("%s: %w", s, err)
+}
+
+// notFoundError is an ErrNotFound whose message has only the cause.
+type notFoundError struct{ cause error }
+
+func notFound(format string, args ...any) error { return notFoundError{fmt.Errorf(format, args...)} }
+
+func (e notFoundError) Error() string   { return e.cause.Error() }
+func (e notFoundError) Unwrap() []error { return []error{ErrNotFound, e.cause} }
 
 // kind is the type of server that hosts a chart.
 type kind int

@@ -116,7 +116,7 @@ func (s *Store) Locate(ctx context.Context, source Source) (found *Located, err 
 		found, err = s.fetch(ctx, reference{Source: source, trust: s.trust})
 	}
 	if err != nil && source.misnamed() {
-		err = fmt.Errorf("%w; Argo CD ignores the chart field with an oci:// URL, so remove oci:// from repoURL or append /%s", err, source.Chart)
+		err = fmt.Errorf("%w; the repoURL is probably wrong, because Argo CD ignores the chart field for an oci:// URL (remove oci://, or append /%s)", err, source.Chart)
 	}
 	return s.withDependencies(ctx, found, err)
 }
@@ -137,7 +137,7 @@ func (s *Store) folderFor(ctx context.Context, source Source) *Folder {
 func (s *Store) fetch(ctx context.Context, source reference) (*Located, error) {
 	t, err := s.tree(ctx, source)
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", source, err)
+		return nil, source.explain(err)
 	}
 	inside := path.Clean(source.Path)
 	if source.kind() == kindHelm || source.kind() == kindOCI {
@@ -151,7 +151,7 @@ func (s *Store) fetch(ctx context.Context, source reference) (*Located, error) {
 		out.origin = inside + " of " + t.origin
 	}
 	if err := hasChart(out.root, inside); err != nil {
-		return nil, fmt.Errorf("%s: %w", source, err)
+		return nil, source.explain(err)
 	}
 	return out, nil
 }
@@ -166,7 +166,7 @@ func hasChart(root, inside string) error {
 	_, err = within.Stat(filepath.Join(filepath.FromSlash(inside), chartutil.ChartfileName))
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		return fmt.Errorf("%w: missing %s (git submodules are not fetched)", ErrNotFound, path.Join(inside, chartutil.ChartfileName))
+		return notFound("the repository has no %s (submodules are not searched)", path.Join(inside, chartutil.ChartfileName))
 	case err != nil:
 		return fmt.Errorf("%w: %s: %w", ErrUnfit, path.Join(inside, chartutil.ChartfileName), err)
 	}
@@ -241,7 +241,7 @@ func (s *Store) fromCache(source reference, key string) (*storedTree, error) {
 	}
 	out := &storedTree{dir: s.cache.treeDir(r.Tree), origin: r.Origin}
 	if !r.Fixed && !source.isPinned() {
-		out.note = fmt.Sprintf("offline: using the cached version of %s: %s", source, r.Origin)
+		out.note = fmt.Sprintf("using the cached copy of %s (%s)", source, r.Origin)
 	}
 	return out, nil
 }

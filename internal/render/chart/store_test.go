@@ -219,7 +219,7 @@ func TestFreshness(t *testing.T) {
 		}
 	}
 	offline, err := steps[3].store.Locate(t.Context(), source)
-	if err != nil || !strings.Contains(offline.Note(), "using the cached version") {
+	if err != nil || !strings.Contains(offline.Note(), "using the cached copy") {
 		t.Errorf("offline, the note is %q, %v", offline.Note(), err)
 	}
 	if online := locate(t, store(t, cache), source); online.Name() != "web-1.3.0" {

@@ -50,7 +50,7 @@ func (in Input) HelmDifferences(ctx context.Context, at finding.Finding, files [
 	}
 	at.Rule = RuleHelmVersions
 	at.Severity = finding.Warning
-	at.Next = "before Argo CD moves to Helm 4, compare the output of " + finding.Command("kubectl apl render") + " with --helm=3 and with --helm=4"
+	at.Next = "before Argo CD moves to Helm 4, run this command with --helm=3 and with --helm=4, and compare the results: " + finding.Command("kubectl apl render")
 	keys := values.Differences(with3.effective, with4.effective, maxKeys+1)
 	var changed []string
 	if in.Chart != nil && in.Chart.HasTemplates() && in.Chart.Incomplete() == nil {
@@ -163,7 +163,7 @@ func describeKey(f finding.Finding, key values.Path, with3, with4 merged, detect
 	f.Path = detector.MaskPath(key).String()
 	f.Message = "Helm 3 and Helm 4 give different values"
 	if was, is := state(with3.effective, key), state(with4.effective, key); was != is {
-		f.Message = was + " with Helm 3, " + is + " with Helm 4"
+		f.Message = "the key is " + was + " with Helm 3, but " + is + " with Helm 4"
 	}
 	for _, doc := range with4.files {
 		if line, column, depth := doc.Locate(key); depth == len(key) {
@@ -197,9 +197,9 @@ func UnionOfVersions(with3, with4 []finding.Finding) (out []finding.Finding) {
 	for f, in := range seen {
 		switch {
 		case in == in3:
-			f.Message += " (only with Helm 3)"
+			f.Message += " (when rendered with Helm 3)"
 		case in == in4 && f.Rule != RuleHelmVersions:
-			f.Message += " (only with Helm 4)"
+			f.Message += " (when rendered with Helm 4)"
 		}
 		out = append(out, f)
 	}

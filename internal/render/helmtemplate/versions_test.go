@@ -13,7 +13,7 @@ import (
 )
 
 func TestHelmDifferences(t *testing.T) {
-	const dropped = ": null with Helm 3, unset with Helm 4"
+	const dropped = ": the key is null with Helm 3, but unset with Helm 4"
 	for name, c := range map[string]struct {
 		data, file string // The chart has no template if data is empty.
 		want       []string

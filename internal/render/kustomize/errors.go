@@ -25,7 +25,7 @@ var harmless = regexp.MustCompile(strings.NewReplacer("NAME", `[\w.:/\[\]-]+`).R
 	`multiple matches for Id NAME`,
 	`failed to find unique target for patch NAME`,
 	`namespace transformation produces ID conflict`,
-	`id resid\.ResId\{[\w.:/", {}-]*\} (?:does not exist; cannot merge or replace|exists; can not use behavior: '\w*', behavior must be merge or replace)`,
+	`(?:id resid\.ResId\{[\w.:/", {}-]*\}|the (?:Secret|ConfigMap) NAME) (?:does not exist; cannot merge or replace|exists; can not use behavior: '\w*', behavior must be merge or replace)`,
 	`resource with name NAME does not match a config with the following GVK`,
 	`(?:add|remove|replace|move|copy) operation does not apply: doc is missing (?:path|key|from path): "?NAME"?`,
 	`testing value NAME failed`,
@@ -48,6 +48,9 @@ var harmless = regexp.MustCompile(strings.NewReplacer("NAME", `[\w.:/\[\]-]+`).R
 	`unable to load builtin NAME`,
 }, "|")))
 
+// printedID matches the Go value with which the library names the object of a generator.
+var printedID = regexp.MustCompile(`id resid\.ResId\{.* Kind:"(?P<kind>[^"]*)".* Name:"(?P<name>[^"]*)", Namespace:"[^"]*"\}`)
+
 // fileInError matches the file that the library was reading. It also tries each folder as a file first.
 var fileInError = regexp.MustCompile(`(?:accumulating|merging) resources from '\./([^'\n]+\.(?:ya?ml|json))'`)
 
@@ -63,6 +66,7 @@ func WithoutValues(err error, inputs ...[]byte) error {
 	if cause == "" {
 		cause = masked(err, inputs)
 	}
+	cause = printedID.ReplaceAllString(cause, "the $kind $name")
 	return errors.New(phrase.Join(": ", buildFails, phrase.Printable(file), cause))
 }
 

@@ -13,9 +13,9 @@ func Behind(p *result.Report) string {
 	case p.Behind == nil:
 		return ""
 	case p.Behind.Commits == 0:
-		return fmt.Sprintf("This shallow clone cannot tell whether the work tree is behind %s, so newer changes there could appear as reverted. "+
+		return fmt.Sprintf("This shallow clone cannot tell whether the work tree is behind %s, so this report may show newer commits as if you reverted them. "+
 			"Run git fetch --unshallow.", p.Behind.Revision)
 	}
-	return fmt.Sprintf("The work tree is %s behind %s, so newer changes there appear as reverted. Pass --merge-base to see what a merge would do.",
+	return fmt.Sprintf("The work tree is %s behind %s, so this report shows the newer commits as if you reverted them. Pass --merge-base to see what a merge would do.",
 		finding.Count(p.Behind.Commits, "commit"), p.Behind.Revision)
 }

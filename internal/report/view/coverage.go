@@ -37,18 +37,30 @@ func objectCounts(o *finding.Objects) string {
 	total := o.Checked
 	for i, reason := range reasons {
 		total += o.Unchecked[reason]
-		shown := reason
-		if reason == syncrisk.IsDefinition {
-			shown = "the object is a CRD"
-		}
-		reasons[i] = fmt.Sprintf("%d (%s)", o.Unchecked[reason], shown)
+		reasons[i] = uncheckedObjects(o.Unchecked[reason], reason)
 	}
 	text := fmt.Sprintf("Checked %d of %s as an API server would.", o.Checked, finding.Count(total, "object"))
 	if len(reasons) > 0 {
-		text += " Not checked: " + strings.Join(reasons, ", ") + "."
+		text += " Skipped " + strings.Join(reasons, ", and ") + "."
 	}
 	return text
 }
 
+// uncheckedObjects counts the objects that were not checked for one reason, as in "2 CRDs".
+func uncheckedObjects(count int, reason string) string {
+	objects := finding.Count(count, "object")
+	switch reason {
+	case syncrisk.IsDefinition:
+		return finding.Count(count, "CRD")
+	case dryrun.NoDefinition:
+		return finding.Count(count, "custom resource") + " whose CRD is missing"
+	case dryrun.NoValidation:
+		return objects + " whose kind this plugin cannot validate"
+	case dryrun.OnlyMetadata:
+		return objects + " with no fields other than metadata"
+	}
+	return objects + " (" + reason + ")"
+}
+
 // supplyDefinitions follows a count of objects that lack a CRD, in the commands that take -f.
-const supplyDefinitions = "To check custom resources, use -f to pass their CRDs or a recording of the cluster."
+const supplyDefinitions = "To check custom resources, pass their CRDs with -f."

@@ -28,7 +28,7 @@ func (v View) History(h *valuehistory.Report, since string) *report.Report {
 	r := &report.Report{Summary: behindUpstream(h.Behind), Next: stepToPull(h.Behind)}
 	r.Verdict = fmt.Sprintf("%s: %s, newest first.", subject, finding.Count(len(h.Entries), "commit"))
 	if len(h.Entries) == 0 {
-		r.Verdict = "No commit changes " + subject + inTheLast(since) + "."
+		r.Verdict = "No commit was found for " + phrase.Join(" of ", keyWords(h.Path), h.App) + inTheLast(since) + "."
 		r.Outcome = "The history does not include changes to the chart's default values."
 	}
 	for _, entry := range h.Entries {
@@ -46,7 +46,7 @@ func precedingChange(preceding *gitlog.Preceding) (g report.Group) {
 	if preceding == nil {
 		return g
 	}
-	const format = "The last change before the --since period is %.10s, committed at %s. It may have been pushed later, because git does not record push times."
+	const format = "The last change before the --since period is %.10s, committed at %s. It may still have been pushed within that period."
 	g.Line(format, preceding.ID, preceding.Arrived.Local().Format(minuteLayout))
 	return g
 }
@@ -64,6 +64,14 @@ func stepToPull(behind *gitlog.Behind) []finding.Advice {
 		return nil
 	}
 	return []finding.Advice{"get the newer commits: " + finding.Command("git pull --rebase")}
+}
+
+// keyWords returns words such as `the key "replicas"`, or "" for no path.
+func keyWords(path string) string {
+	if path == "" {
+		return ""
+	}
+	return `the key "` + path + `"`
 }
 
 // inTheLast returns the words for a value of --since, with a space before them, or "" for "".
@@ -134,7 +142,7 @@ func isLongList(value *valuehistory.Value) bool {
 func commitTitle(c valuehistory.Commit) string {
 	date := cmp.Or(c.Arrived, c.Date).Local().Format(minuteLayout)
 	if c.Cause == valuehistory.Unknown {
-		return date + " or earlier: this shallow clone starts at " + shortCommit(c.ID)
+		return date + ", " + shortCommit(c.ID) + " (older commits are missing, because the clone is shallow)"
 	}
 	return fmt.Sprintf("%s, %s by %s (%s)", date, shortCommit(c.ID), c.Author, c.Cause)
 }

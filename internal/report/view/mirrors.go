@@ -21,13 +21,13 @@ func stayingImages(c *appedit.ObjectChange) int {
 
 // mirrorWarnings lists each moved image whose tag no longer follows its chart, and the names that may be images too.
 func mirrorWarnings(c *appedit.ObjectChange) []report.Group {
-	pinned := report.Group{Title: "THE TAG IS PINNED: the override includes the tag along with the image name, so updates will no longer change the tag"}
+	pinned := report.Group{Title: "THE TAG IS PINNED: the override includes the image tag, so chart upgrades will no longer change the tag"}
 	for _, image := range c.Moved {
 		if image.PinnedBy != "" {
 			pinned.Row(image.App, image.PinnedBy, image.To)
 		}
 	}
-	untagged := report.Group{Title: "NOT CHANGED: these names have no tag, so they might be something other than images"}
+	untagged := report.Group{Title: "NOT CHANGED: the values below look like image names, but have no tag"}
 	for _, name := range c.Untagged {
 		untagged.Row(name.App, name.Object, name.Name)
 	}

@@ -18,7 +18,7 @@ import (
 // changed". If the edit has only one target, the phrase names that target.
 func missedObjects(c *appedit.ObjectChange) string {
 	if staying := stayingImages(c); staying > 0 {
-		return finding.Count(staying, "image") + " cannot be moved"
+		return "the registry of " + finding.Count(staying, "image") + " cannot be changed"
 	}
 	missed := len(report.Distinct(c.Missed, func(m appedit.MissedField) string { return m.App + " " + m.Object }))
 	wanted := missed + len(c.Changed) + len(c.Unchanged)
@@ -31,7 +31,7 @@ func missedObjects(c *appedit.ObjectChange) string {
 // stepsAfterMiss returns advice for an edit that was not made because some of its fields cannot be changed.
 func stepsAfterMiss(c *appedit.ObjectChange) (steps []finding.Advice) {
 	if len(c.Changed) > 0 && !c.IsWhole {
-		steps = append(steps, finding.Prose("add --keep-going to change "+finding.Count(len(c.Changed), "other object")))
+		steps = append(steps, finding.Prose("add --keep-going to change only the "+finding.Count(len(c.Changed), "object")+" that can be changed"))
 	}
 	next := report.Distinct(c.Missed, func(m appedit.MissedField) finding.Advice { return m.Next })
 	return append(steps, next[:min(len(next), fewNames)]...)
@@ -66,7 +66,7 @@ func (v View) furtherObjects(edits *appedit.Edits) (g report.Group) {
 		return v.list(report.Distinct(objects, func(o appedit.ObjectName) string { return o.Object }))
 	}
 	if c.PassedOver != nil {
-		g.Line("Skipped, because a DaemonSet is meant to run on every node: %s. To change one, name it as the target.", names(c.PassedOver))
+		g.Line("The edit skips %s, because a DaemonSet is meant to run on every node. To change a DaemonSet, name it as the target.", names(c.PassedOver))
 	}
 	if c.UnknownKinds != nil {
 		g.Line("Skipped custom resources that have pod settings: %s. Change each with kubectl apl edit.", names(c.UnknownKinds))
@@ -76,7 +76,7 @@ func (v View) furtherObjects(edits *appedit.Edits) (g report.Group) {
 		return g
 	}
 	if c.Others != nil {
-		g.Line("The same keys also change %s.", names(c.Others))
+		g.Line("The edited values also change %s.", names(c.Others))
 	}
 	if len(c.Changed) == 0 && len(c.Unchanged) > 0 {
 		g.Line("Already up to date: %s.", names(c.Unchanged))

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/overridestate"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/valuehistory"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
@@ -21,9 +22,23 @@ func (v View) Overrides(list *appedit.OverrideList) *report.Report {
 	}
 	urgent := group.Where(list.Items, func(o appedit.ListedOverride) bool { return o.NeedsAttention })
 	notes := group.Where(list.Items, func(o appedit.ListedOverride) bool { return !o.NeedsAttention && o.Next != "" })
-	byState := tally(list.Items, "override", func(o appedit.ListedOverride) string { return string(o.State) })
+	byState := tally(list.Items, "override", func(o appedit.ListedOverride) string { return stateWords(o.State) })
 	verdict := phrase.Join(" ", byState, attention(len(urgent)))
 	return newReport(verdict, list.Findings, v.answers("NEED ATTENTION", urgent), v.OverrideTable(list), v.answers("NOTES", notes))
+}
+
+// stateWords returns the words that follow a count of the overrides in a state.
+func stateWords(state overridestate.State) string {
+	words := map[overridestate.State]string{
+		overridestate.Following: "kept up to date automatically",
+		overridestate.Stale:     "blocking a platform update",
+		overridestate.Conflict:  "in conflict with the platform",
+		overridestate.Dead:      "not read by the chart",
+		overridestate.Idle:      "without effect",
+		overridestate.Reverted:  "overwritten by apl-operator",
+		overridestate.Unknown:   "in an unknown state",
+	}
+	return cmp.Or(words[state], string(state))
 }
 
 // attention returns a sentence such as "2 overrides need attention.", or "" if count is 0.

@@ -68,14 +68,14 @@ func mayFail(f finding.Finding) bool {
 	return f.Severity == finding.Warning || slices.Contains([]string{relations.RuleUnknownNamespace, relations.RuleUnknownProject, syncrisk.RuleNoSync}, f.Rule)
 }
 
-// previewVerdict returns the first two lines of a preview, such as "Deletes the Service shop/web (2 of 5 apps change)." and
-// "5 apps: 2 changed, 3 unchanged.". Further sentences of the second count what is unknown or assumed, and the warnings.
+// previewVerdict returns the first two lines of a preview, such as "This change deletes the Service shop/web. 2 of 5 apps are affected."
+// and "5 apps: 2 changed, 3 unchanged.". Further sentences of the second count what is unknown or assumed, and the warnings.
 func previewVerdict(p *result.Report) (verdict, counts string) {
 	apps := group.Where(p.Apps, func(a result.App) bool { return !a.IsFile() && !a.IsUncounted })
 	wordFor := map[result.Result]string{
 		result.Failed:      "failed to render",
 		result.NotCompared: "not compared",
-		result.Same:        "with the same objects as before",
+		result.Same:        "with changed inputs but the same objects",
 	}
 	isUnchanged := func(a result.App) bool { return !a.MayBeAffected() && a.Result == result.Same }
 	var parts []string
@@ -94,21 +94,29 @@ func previewVerdict(p *result.Report) (verdict, counts string) {
 	if len(parts) == 0 {
 		return "No Application was found." + cmp.Or(caveats, " No changed file looks like part of an app."), ""
 	}
-	all := finding.Count(len(apps)+p.Unchanged, "app")
-	return worstEffect(p.Apps) + " (" + shareOf(apps, all) + ").", all + ": " + strings.Join(parts, ", ") + "." + caveats
+	total := len(apps) + p.Unchanged
+	verdict = phrase.Join(" ", worstEffect(p.Apps)+".", shareOf(apps, total))
+	return verdict, finding.Count(total, "app") + ": " + strings.Join(parts, ", ") + "." + caveats
 }
 
-// shareOf counts the apps that change, and those that may, as in "1 of 18 apps changes, 2 not compared".
-func shareOf(apps []result.App, all string) string {
+// shareOf returns a sentence that counts the apps that change, and those that may, as in "1 of 18 apps is affected, and 2 could not
+// be compared.". It returns "" if there are none, or if the report has only one app.
+func shareOf(apps []result.App, total int) string {
 	changing := len(appNames(apps, func(a result.App) bool { return a.Result != result.Same && a.Result != result.NotCompared }))
-	share := fmt.Sprintf("%d of %s change", changing, all)
+	unknown := len(appNames(apps, func(a result.App) bool { return a.Result == result.NotCompared && a.MayBeAffected() }))
+	verb := "are"
 	if changing == 1 {
-		share += "s"
+		verb = "is"
 	}
-	if unknown := len(appNames(apps, func(a result.App) bool { return a.Result == result.NotCompared && a.MayBeAffected() })); unknown > 0 {
-		share += fmt.Sprintf(", %d not compared", unknown)
+	switch {
+	case total == 1, changing+unknown == 0:
+		return ""
+	case changing == 0:
+		return fmt.Sprintf("%d of %d apps could not be compared.", unknown, total)
+	case unknown == 0:
+		return fmt.Sprintf("%d of %d apps %s affected.", changing, total, verb)
 	}
-	return share
+	return fmt.Sprintf("%d of %d apps %s affected, and %s could not be compared.", changing, total, verb, finding.Count(unknown, "other"))
 }
 
 // isPassedBy reports whether an app was not compared, and the change touches none of its files.
@@ -121,13 +129,13 @@ func verdictCaveats(p *result.Report, apps []result.App) string {
 	differsInUnknownWay := func(a result.App) bool { return a.Reason != "" && a.Result != result.NotCompared }
 	caveats := ""
 	if names := appNames(p.Apps, differsInUnknownWay); names != nil {
-		caveats = fmt.Sprintf(" %s could not be rendered, so %s objects are unknown.", finding.Count(len(names), "affected app"), itsOrTheir(names))
+		caveats = fmt.Sprintf(" The preview cannot show which objects change in %s.", finding.Count(len(names), "affected app"))
 	}
 	if files := appNames(p.Apps, func(a result.App) bool { return a.IsFile() && a.MayBeAffected() }); files != nil {
 		caveats += fmt.Sprintf(" %s could not be previewed, so %s effect is unknown.", finding.Count(len(files), "changed path"), itsOrTheir(files))
 	}
 	if names := appNames(apps, func(a result.App) bool { return a.Assumptions != nil && a.MayBeAffected() }); names != nil {
-		caveats += fmt.Sprintf(" The result for %s is based on an assumption.", finding.Count(len(names), "app"))
+		caveats += fmt.Sprintf(" For %s, the preview makes assumptions, which are listed below.", finding.Count(len(names), "app"))
 	}
 	if warnings := p.Warnings(); warnings > 0 {
 		caveats += " " + finding.Count(warnings, "warning") + "."
@@ -199,13 +207,14 @@ func (v View) assumed(apps []result.App) report.Group {
 		for _, assumption := range a.Assumptions {
 			advice := ""
 			if assumption.Flag != "" {
-				advice = "; if this assumption is wrong, pass " + assumption.Flag
+				advice = "; to replace this guess with facts, pass " + assumption.Flag
 			}
 			general := assumption.Detail
 			if assumption.Kind == result.AssumedApplication {
 				general = strings.TrimSpace(strings.Replace(general+" ", " "+a.Name+" ", " ", 1))
 			}
-			uses = append(uses, use{a.Name, assumption.Detail + advice, general + advice})
+			const opening = "the preview assumes that "
+			uses = append(uses, use{a.Name, opening + assumption.Detail + advice, opening + general + advice})
 		}
 	}
 	g := report.Group{Title: "ASSUMED, BECAUSE GIT DOES NOT TELL", Anchor: anchorAssumed, Header: []string{"App", "Assumption"}}
@@ -281,10 +290,10 @@ func (v View) counted(p *result.Report) (g report.Group) {
 		g.Line("The sync reruns the unchanged hooks of %s.", v.list(names))
 	}
 	if names := appNames(apps, func(a result.App) bool { return a.Random > 0 }); random > 0 {
-		g.Line("Left out (random on every render): %s of %s.", finding.Count(random, "field"), v.list(names))
+		g.Line("The diff ignores %s of %s that each render fills with a random value.", finding.Count(random, "field"), v.list(names))
 	}
 	if names := appNames(apps, func(a result.App) bool { return a.Unchecked > 0 }); unchecked > 0 {
-		g.Line("Not checked against the API server's validation: %s rendered by %s.", finding.Count(unchecked, "object"), v.list(names))
+		g.Line("The preview could not validate %s of %s.", finding.Count(unchecked, "object"), v.list(names))
 	}
 	return g
 }

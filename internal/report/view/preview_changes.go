@@ -208,7 +208,10 @@ func (v View) first(lines []string, limit int) []string {
 func (v View) changesOf(a result.App, listed map[string]bool) (out []change) {
 	switch {
 	case a.Result == result.Added || a.Result == result.Removed:
-		cause := phrase.Join(", but it stays: ", "The "+declaredKind(a)+" is "+string(a.Result), a.Kept) + "."
+		cause := "The " + declaredKind(a) + " is " + string(a.Result) + "."
+		if a.Kept != "" {
+			cause = "The " + declaredKind(a) + " is removed from git, but it stays in the cluster, because " + a.Kept + "."
+		}
 		out = append(out, change{key: a.File + a.Name + cause, cause: cause})
 	case a.Result == result.Same && len(a.Values) > 0:
 		out = append(out, change{key: a.File + a.Name, cause: "These values change no object:"})
@@ -230,7 +233,7 @@ func (v View) changesOf(a result.App, listed map[string]bool) (out []change) {
 		case o.Change == manifest.Added:
 			out = append(out, change{key: a.Name + "+" + name, effect: []string{"+ " + name}, folded: asAdded(o.Manifest)})
 		case o.Change == manifest.Removed:
-			out = append(out, change{key: a.Name + name, effect: []string{"- " + phrase.Join(", but it stays: ", name, o.Kept)}})
+			out = append(out, change{key: a.Name + name, effect: []string{"- " + phrase.Join(", but it stays in the cluster, because ", name, o.Kept)}})
 		case o.Kind == "CustomResourceDefinition" && len(o.Fields) > 0 && !v.Wide:
 			crds = append(crds, v.definitionChange(a, o))
 		default:

@@ -17,37 +17,37 @@ import (
 )
 
 // maxInHeading limits a message or a reason in the first line of a preview.
-const maxInHeading = 120
+const maxInHeading = 140
 
 // isOnlyOldFailure reports whether an entry has nothing to say but that its app still does not render.
 func isOnlyOldFailure(a result.App) bool {
 	return a.IsOldFailure() && len(a.Risks) == 0 && !finding.HasError(a.Findings)
 }
 
-// worstEffect returns the words with which a preview begins, such as "Deletes the Service shop/web". What breaks or is lost
+// worstEffect returns the words with which a preview begins, such as "This change deletes the Service shop/web". What breaks or is lost
 // comes first, then what is doubtful or unknown, and then what the change simply does.
 func worstEffect(apps []result.App) string {
-	noEffect := "Changes no object"
+	noEffect := "Nothing changes in the rendered objects"
 	if slices.ContainsFunc(apps, isPassedBy) || slices.ContainsFunc(apps, result.App.IsOldFailure) {
-		noEffect += " in the apps that could be compared"
+		noEffect += " of the apps that could be compared"
 	}
 	apps = group.Where(apps, func(a result.App) bool { return concernsChange(a) && !isOnlyOldFailure(a) })
 	return cmp.Or(
 		riskWords(apps, syncrisk.DataLoss, syncrisk.OlderDatabase, syncrisk.NewerDatabase),
-		appWordsWithCause(apps, result.App.StartsToFail, "Breaks the rendering of "),
+		newFailureWords(apps),
 		riskWords(apps, syncrisk.Refused, syncrisk.Immutable, syncrisk.BrokenReference),
 		riskWords(apps, syncrisk.PodSecurity, syncrisk.LimitRange, syncrisk.Conflict, syncrisk.BreakingCRD, syncrisk.LeavesNodes),
 		remainingFailureWords(apps),
 		findingWords(apps, "Error", isError),
 		findingWords(apps, "Warning", mayFail),
-		appWords(apps, func(a result.App) bool { return a.Result == result.Removed }, "Removes the app "),
+		appWords(apps, func(a result.App) bool { return a.Result == result.Removed }, "removes the app "),
 		riskWords(apps, syncrisk.Prune),
-		appWords(apps, func(a result.App) bool { return a.Result == result.Added }, "Adds the app "),
-		appWords(apps, func(a result.App) bool { return a.Rendering == result.Repaired }, "Repairs the rendering of "),
+		appWords(apps, func(a result.App) bool { return a.Result == result.Added }, "adds the app "),
+		appWords(apps, func(a result.App) bool { return a.Rendering == result.Repaired }, "fixes the rendering of "),
 		unknownWords(apps),
 		riskWords(apps, syncrisk.Image, syncrisk.Restart),
 		objectWords(apps),
-		appWords(apps, func(a result.App) bool { return a.Result == result.Changed }, "Changes the app "),
+		appWords(apps, func(a result.App) bool { return a.Result == result.Changed }, "updates the app "),
 		noEffect,
 	)
 }
@@ -57,7 +57,7 @@ func andMore(first string, count int, noun string) string {
 	if count <= 1 {
 		return first
 	}
-	return first + ", and " + finding.Count(count-1, "more "+noun)
+	return first + " and " + finding.Count(count-1, "other "+noun)
 }
 
 // appWords names the first of the selected apps after a verb, or returns "".
@@ -66,20 +66,25 @@ func appWords(apps []result.App, isSelected func(result.App) bool, verb string) 
 	if len(selected) == 0 {
 		return ""
 	}
-	return andMore(verb+selected[0].Name, len(selected), "app")
+	return andMore("This change "+verb+selected[0].Name, len(selected), "app")
 }
 
-// appWordsWithCause is like appWords, and adds why the first app has failed or was not compared.
-func appWordsWithCause(apps []result.App, isSelected func(result.App) bool, verb string) string {
-	i := slices.IndexFunc(apps, isSelected)
+// newFailureWords names the first app that the change keeps from rendering, and the cause. It returns "" if there is none.
+func newFailureWords(apps []result.App) string {
+	i := slices.IndexFunc(apps, result.App.StartsToFail)
 	if i < 0 {
 		return ""
 	}
-	return withCause(appWords(apps, isSelected, verb), whyNotRendered(apps[i]))
+	cause, isGuess := strings.CutSuffix(whyNotRendered(apps[i]), result.GuessedSettings)
+	verb := "breaks the rendering of "
+	if isGuess {
+		verb = "may break the rendering of "
+	}
+	return withCause(appWords(apps, result.App.StartsToFail, verb), cause)
 }
 
 // chartFails matches the start of a message that would only repeat a heading.
-var chartFails = regexp.MustCompile(`^the (new )?chart [^:]+ does not render: `)
+var chartFails = regexp.MustCompile(`^(after the upgrade, )?the chart [^:]+ does not render: `)
 
 func whyNotRendered(a result.App) string {
 	if i := slices.IndexFunc(a.Findings, isError); i >= 0 {
@@ -96,12 +101,12 @@ func remainingFailureWords(apps []result.App) string {
 		return ""
 	}
 	first := failed[0]
-	words := "Affects " + first.Name + ", which already fails to render"
+	words := "This change affects " + first.Name + ", which already fails to render"
 	switch {
 	case first.Rendering == result.FailsLess:
-		words = "Fixes one error of " + first.Name + ", which still fails to render"
+		words = "This change fixes one error of " + first.Name + ", which still fails to render"
 	case len(first.Unproven) > 0:
-		words = "Changes " + first.Unproven[0] + ", which " + first.Name + " reads, but that app already fails to render"
+		words = "This change edits " + first.Unproven[0] + " of the app " + first.Name + ", which already fails to render"
 	}
 	if len(failed) > 1 {
 		words += " (like " + finding.Count(len(failed)-1, "other app") + ")"
@@ -111,12 +116,14 @@ func remainingFailureWords(apps []result.App) string {
 
 func isError(f finding.Finding) bool { return f.Severity == finding.Error }
 
+// withCause appends a cause to the words of a heading, without the advice after its semicolon. It leaves out a cause that is too long,
+// because half a sentence explains nothing, and the report has the whole cause below.
 func withCause(words, cause string) string {
-	cause = finding.OneLine(cause)
-	if len(cause) > maxInHeading { // The advice after a semicolon is dropped, so that no sentence is cut in half.
-		cause, _, _ = strings.Cut(cause, "; ")
+	cause, _, _ = strings.Cut(finding.OneLine(cause), "; ")
+	if len(cause) > maxInHeading {
+		return words
 	}
-	return phrase.Join(": ", words, phrase.Cut(cause, maxInHeading))
+	return phrase.Join(": ", words, cause)
 }
 
 // findingWords quotes the first of the selected findings, or returns "".
@@ -129,9 +136,9 @@ func findingWords(apps []result.App, label string, isSelected func(finding.Findi
 	return ""
 }
 
-// atKey returns words that name the path of a finding, unless the path would leave no room for the message.
+// atKey returns words that name the path of a finding, unless the path is long or the message starts with its object.
 func atKey(f finding.Finding) string {
-	if f.Path == "" || len(f.Path) > maxInHeading/2 {
+	if f.Path == "" || len(f.Path) > maxInHeading/2 || report.StartsWithObject(f.Message) {
 		return ""
 	}
 	return " (at " + f.Path + ")"
@@ -143,18 +150,18 @@ func unknownWords(apps []result.App) string {
 	isUnknownApp := func(a result.App) bool { return isUnknown(a) && !a.IsFile() }
 	apps = slices.Concat(group.Where(apps, needsLook), slices.DeleteFunc(slices.Clone(apps), needsLook)) // These give the sign.
 	if unknown := group.Where(apps, isUnknownApp); len(unknown) > 0 {
-		return withCause(unknownEffect("on "+unknown[0].Name, len(unknown), "app"), whyNotRendered(unknown[0]))
+		return withCause(unknownEffect("of this change on "+unknown[0].Name, len(unknown), "app"), whyNotRendered(unknown[0]))
 	}
 	paths := appNames(apps, isUnknown)
 	if paths == nil {
 		return ""
 	}
-	return unknownEffect("to the path "+paths[0], len(paths), "path")
+	return unknownEffect("of the edits in "+paths[0], len(paths), "path")
 }
 
 // unknownEffect says that the effect is unknown for the first of some apps or paths, and counts the others.
 func unknownEffect(first string, count int, noun string) string {
-	return "The effect of the change " + phrase.Join(" and ", first, countIfAny(count-1, "more "+noun)) + " is unknown"
+	return "The effect " + andMore(first, count, noun) + " is unknown"
 }
 
 // objectWords names the first object that is added or changed, or returns "".
@@ -167,14 +174,14 @@ func objectWords(apps []result.App) string {
 		return ""
 	}
 	first := objects[max(0, slices.IndexFunc(objects, func(o result.Object) bool { return !relabelledOnly(o) }))]
-	verb := "Changes the "
+	verb := "updates the "
 	switch first.Change {
 	case manifest.Added:
-		verb = "Adds the "
+		verb = "adds the "
 	case manifest.Removed:
-		verb = "Stops managing the " // It has no risk of pruning, so it stays.
+		verb = "stops managing the " // It has no risk of pruning, so it stays.
 	}
-	return andMore(verb+objectName(first), len(objects), "object")
+	return andMore("This change "+verb+objectName(first), len(objects), "object")
 }
 
 // effect is a risk with its app, and with its object unless it concerns the app as a whole.
@@ -193,10 +200,17 @@ func riskWords(apps []result.App, kinds ...syncrisk.RiskKind) string {
 		}
 		if kind == syncrisk.Image {
 			images := report.Distinct(effects, func(e effect) string { return e.Detail })
-			return andMore("Changes the image "+imageWords(effects[0].Detail), len(images), "image")
+			return andMore("This change updates the image "+imageWords(effects[0].Detail), len(images), "image")
+		}
+		first := effects[0]
+		if cause := first.cause(); cause != "" { // The cause is that of one object. The line of the risks counts the others.
+			return withCause(first.words(), cause)
 		}
 		objects := report.Distinct(effects, func(e effect) string { return e.app.Name + "\n" + e.subject() })
-		return withCause(andMore(effects[0].words(), len(objects), "object"), effects[0].cause())
+		if len(objects) > 1 && kind == syncrisk.DataLoss {
+			return first.words() + ". The data of " + finding.Count(len(objects)-1, "other resource") + " is at risk too"
+		}
+		return andMore(first.words(), len(objects), "object")
 	}
 	return ""
 }
@@ -238,7 +252,7 @@ func (e effect) subject() string {
 	return "the " + objectName(*e.object)
 }
 
-// words describes a risk other than a new image, as in "Deletes the Service shop/web" or "May delete the Service shop/web".
+// words describes a risk other than a new image, as in "This change may delete the Service shop/web".
 func (e effect) words() string {
 	will := "will"
 	if !e.isCertain() {
@@ -256,15 +270,17 @@ func (e effect) words() string {
 	}
 	verb, rest := e.predicate()
 	if !e.isCertain() {
-		return "May " + verb + " " + rest
+		return "This change may " + verb + " " + rest
 	}
-	return strings.ToUpper(verb[:1]) + verb[1:] + "s " + rest
+	return "This change " + verb + "s " + rest
 }
 
 // refusedPart names the object at which a sync stops, and its invalid field. The API server's reason has no subject, as in
 // "must be greater than 0".
 func (e effect) refusedPart() string {
-	if field := shortField(e.Detail); field != "" && e.Kind == syncrisk.Refused {
+	field := shortField(e.Detail)
+	isAboutWholeObject := slices.Contains([]string{"", "apiVersion", "kind", "metadata.name"}, field)
+	if e.Kind == syncrisk.Refused && !isAboutWholeObject {
 		return "the field " + field + " of " + e.subject()
 	}
 	return e.subject()
@@ -274,7 +290,7 @@ func (e effect) refusedPart() string {
 func (e effect) cause() string {
 	switch e.Kind {
 	case syncrisk.Immutable:
-		return "an immutable field changes"
+		return "the change modifies an immutable field"
 	case syncrisk.Refused, syncrisk.BrokenReference, syncrisk.LimitRange, syncrisk.Conflict:
 		return e.Reason
 	}
@@ -300,7 +316,7 @@ func (e effect) subjectInApp() string {
 	if e.object == nil || e.app.LongName == "" {
 		return e.subject()
 	}
-	return e.subject() + " of " + e.app.LongName
+	return e.subject() + " in the app " + e.app.LongName
 }
 
 func (e effect) predicate() (verb, rest string) {
@@ -311,7 +327,7 @@ func (e effect) predicate() (verb, rest string) {
 	case syncrisk.BrokenReference:
 		return "break", "a reference in " + subject
 	case syncrisk.BreakingCRD:
-		return "make", "a breaking change to " + subject
+		return "alter", subject + " in a way that breaks existing resources"
 	case syncrisk.OlderDatabase:
 		return "downgrade", subject + " to an older version"
 	case syncrisk.NewerDatabase:
@@ -329,7 +345,7 @@ func (e effect) lossPredicate() (verb, rest string) {
 	case e.object == nil:
 		return "delete", "the app " + e.app.Name + ", which may hold data"
 	case e.object.Change == manifest.Removed:
-		return "delete", e.subjectInApp() + ", with its data"
+		return "delete", e.subjectInApp() + " with its data"
 	}
 	return "delete", "the data in " + e.subjectInApp()
 }

@@ -13,9 +13,9 @@ func TestHeadingForAnAppThatAlreadyFails(t *testing.T) {
 		return result.App{Name: name, Result: result.Failed, Rendering: rendering, Unproven: unproven, Findings: []finding.Finding{failure}}
 	}
 	for want, apps := range map[string][]result.App{
-		"Changes prod.yaml, which dev reads, but that app already fails to render: bad YAML": {failed("dev", result.FailsAlike, "prod.yaml")},
-		"Fixes one error of dev, which still fails to render: bad YAML":                      {failed("dev", result.FailsLess)},
-		"Affects dev, which already fails to render (like 1 other app): bad YAML":            {failed("dev", result.FailsAlike), failed("qa", result.FailsAlike)},
+		"This change edits prod.yaml of the app dev, which already fails to render: bad YAML": {failed("dev", result.FailsAlike, "prod.yaml")},
+		"This change fixes one error of dev, which still fails to render: bad YAML":           {failed("dev", result.FailsLess)},
+		"This change affects dev, which already fails to render (like 1 other app): bad YAML": {failed("dev", result.FailsAlike), failed("qa", result.FailsAlike)},
 	} {
 		if got := worstEffect(apps); got != want {
 			t.Errorf("got %q, want %q", got, want)

@@ -32,11 +32,15 @@ func (v View) overridesVerdict(apps []result.App) (g report.Group) {
 	case fine == sum.Total && fine == 1:
 		g.Line("The only override still applies.")
 	case fine == sum.Total:
-		g.Line("Overrides: all %d have the same effect as before.", fine)
+		g.Line("All %d overrides still apply.", fine)
 	default:
-		g.Line("Overrides: %d of %d have the same effect as before. %s", fine, sum.Total, phrase.Join(" ",
-			part(func(o result.Overrides) int { return o.Affected }, "Review"),
-			part(func(o result.Overrides) int { return o.Unchecked }, "Could not check")))
+		review := part(func(o result.Overrides) int { return o.Affected }, "The upgrade affects")
+		unchecked := part(func(o result.Overrides) int { return o.Unchecked }, "The preview could not check")
+		others := ""
+		if fine > 0 {
+			others = "Nothing changes for " + finding.Count(fine, "other override") + "."
+		}
+		g.Line("%s", phrase.Join(" ", review, unchecked, others))
 	}
 	return g
 }

@@ -23,8 +23,8 @@ func pageSample() *result.Report {
 	return &result.Report{Apps: []result.App{
 		{Name: "shop", File: "shop.yaml", Result: result.Changed, Objects: []result.Object{workload("web", ""), workload("jobs", "by hand"), workload("api", "")}},
 		{Name: "db", File: "db.yaml", Result: result.Changed, Objects: []result.Object{claim}},
-		{Name: "wiki", Result: result.NotCompared, Reason: "plugins are not run"},
-		{Name: "blog", Result: result.NotCompared, Reason: "plugins are not run", Reach: result.NotReached},
+		{Name: "wiki", Result: result.NotCompared, Reason: "the app uses a config management plugin, which is not run here"},
+		{Name: "blog", Result: result.NotCompared, Reason: "the app uses a config management plugin, which is not run here", Reach: result.NotReached},
 	}}
 }
 
@@ -33,8 +33,8 @@ func TestPreviewAsMarkdown(t *testing.T) {
 	for _, want := range []string{
 		"| App | Workload |\n|---|---|\n| shop | web, api; jobs: by hand |\n\n",
 		"<details open>\n<summary><code>db (db.yaml): data loss</code>",
-		"| App | Reason |\n|---|---|\n| wiki | plugins are not run |\n",
-		"(2 of 4 apps change, 1 not compared).\n\n4 apps: 2 changed, 1 not compared, 1 skipped (no changed files).",
+		"| App | Reason |\n|---|---|\n| wiki | the app uses a config management plugin, which is not run here |\n",
+		"2 of 4 apps are affected, and 1 other could not be compared.\n\n4 apps: 2 changed, 1 not compared, 1 skipped (no changed files).",
 	} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is missing:\n%s", want, got)
@@ -53,7 +53,7 @@ func TestPreviewShowsOneCauseOnce(t *testing.T) {
 	}
 	previewed := &result.Report{Apps: []result.App{app("a", "steps[1].image"), app("b", "steps[4].image")}}
 	for view, wanted := range map[View][]string{
-		{}:           {"a, b: something applies the folder\n", "2 apps: a, b\n  @@ Job a, Job b\n  + steps[*].image: 2\n"},
+		{}:           {"a, b: the preview assumes that something applies the folder\n", "2 apps: a, b\n  @@ Job a, Job b\n  + steps[*].image: 2\n"},
 		{Wide: true}: {"2 apps: a, b\n  @@ Job a\n  + steps[1].image: 2\n  @@ Job b\n  + steps[4].image: 2\n"},
 	} {
 		got := (&report.Text{}).Render(view.Preview(previewed))
@@ -152,22 +152,22 @@ func TestPreviewHeading(t *testing.T) {
 	warned := changed(newImage)
 	warned.Findings = []finding.Finding{{Severity: finding.Warning, Message: "the chart does not read it"}}
 	for want, apps := range map[string][]result.App{
-		"❌ Deletes the PersistentVolumeClaim shop/web, with its data (2 of 2 apps change).": {failed("blog", false), changed(newImage, loss)},
-		"❌ Breaks the rendering of new: bad YAML (":                                         {failed("old", true), failed("new", false)},
-		"❌ Affects old, which already fails to render: bad YAML (":                          {failed("old", true)},
-		"❌ Breaks a reference in the Deployment shop/web: no ConfigMap a (": {failed("old", true),
+		"❌ This change deletes the PersistentVolumeClaim shop/web with its data. 2 of 2 apps are affected.": {failed("blog", false), changed(newImage, loss)},
+		"❌ This change breaks the rendering of new: bad YAML.":                                              {failed("old", true), failed("new", false)},
+		"❌ This change affects old, which already fails to render: bad YAML.":                               {failed("old", true)},
+		"❌ This change breaks a reference in the Deployment shop/web: no ConfigMap a.": {failed("old", true),
 			changed(object("Deployment", manifest.Changed, syncrisk.Risk{Kind: syncrisk.BrokenReference, Reason: "no ConfigMap a"}))},
-		"❌ The sync of shop may fail on the Job shop/web: an immutable field changes (": {
+		"❌ The sync of shop may fail on the Job shop/web: the change modifies an immutable field.": {
 			changed(object("Job", manifest.Changed, syncrisk.Risk{Kind: syncrisk.Immutable, Condition: "if it exists"}))},
-		"⚠️ Warning for shop: the chart does not read it (":                           {warned},
-		"⚠️ The effect of the change on shop is unknown: its chart is missing (":      {{Name: "shop", Result: result.NotCompared, Cause: result.CauseUnavailable, Reason: "its chart is missing; pass --fetch", Next: "pass --fetch"}},
-		"ℹ️ The effect of the change on shop is unknown: plugins are not run (":       {{Name: "shop", Result: result.NotCompared, Cause: result.CausePlugin, Reason: "plugins are not run"}},
-		"⚠️ Changes the Service shop/web (":                                           {assuming(result.AssumedAPI)},
-		"ℹ️ Changes the Service shop/web (":                                           {assuming(result.AssumedApplication)},
-		"✅ Deletes the Service shop/web (":                                            {changed(newImage, pruned)},
-		"✅ Changes the image web:1 → 2 (":                                             {changed(newImage)},
-		"✅ Adds the Service shop/web, and 1 more object (":                            {changed(object("Service", manifest.Added), object("Role", manifest.Changed))},
-		"✅ Changes no object in the apps that could be compared (0 of 1 app change).": {{Name: "shop", Result: result.NotCompared, Reason: "plugins are not run", Reach: result.NotReached}},
+		"⚠️ Warning for shop: the chart does not read it.":                              {warned},
+		"⚠️ The effect of this change on shop is unknown: its chart is missing.":        {{Name: "shop", Result: result.NotCompared, Cause: result.CauseUnavailable, Reason: "its chart is missing; pass --fetch", Next: "pass --fetch"}},
+		"ℹ️ The effect of this change on shop is unknown: it uses a plugin.":            {{Name: "shop", Result: result.NotCompared, Cause: result.CausePlugin, Reason: "it uses a plugin"}},
+		"⚠️ This change updates the Service shop/web.":                                  {assuming(result.AssumedAPI)},
+		"ℹ️ This change updates the Service shop/web.":                                  {assuming(result.AssumedApplication)},
+		"✅ This change deletes the Service shop/web.":                                   {changed(newImage, pruned)},
+		"✅ This change updates the image web:1 → 2.":                                    {changed(newImage)},
+		"✅ This change adds the Service shop/web and 1 other object.":                   {changed(object("Service", manifest.Added), object("Role", manifest.Changed))},
+		"✅ Nothing changes in the rendered objects of the apps that could be compared.": {{Name: "shop", Result: result.NotCompared, Reason: "it uses a plugin", Reach: result.NotReached}},
 	} {
 		previewed := &result.Report{Apps: apps}
 		heading, _, _ := strings.Cut(report.Markdown(View{Page: true}.Preview(previewed)), "\n")

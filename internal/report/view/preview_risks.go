@@ -34,12 +34,12 @@ func riskKinds() []riskKind {
 		{syncrisk.DataLoss, "object", "pruned with data loss", "PRUNED, WITH ITS DATA", true},
 		{syncrisk.OlderDatabase, "database", "at an older version", "DATABASES THAT GO BACK TO AN OLDER VERSION", true},
 		{syncrisk.NewerDatabase, "database", "too new for its data", "DATABASES THAT CANNOT OPEN THEIR OLD DATA", true},
-		{syncrisk.Refused, "object", "refused during the sync", "THE SYNC WILL FAIL ON AN INVALID OBJECT", true},
+		{syncrisk.Refused, "object", "rejected during the sync", "THE SYNC WILL FAIL ON AN INVALID OBJECT", true},
 		{syncrisk.Immutable, "object", "with a change to an immutable field", "THE SYNC WILL FAIL ON AN IMMUTABLE FIELD", true},
 		{syncrisk.BrokenReference, "object", "with a broken reference", "BROKEN REFERENCES", true},
 		{syncrisk.PodSecurity, "workload", "with pods forbidden by Pod Security", "POD SECURITY FORBIDS THE NEW PODS", true},
 		{syncrisk.LimitRange, "workload", "outside a LimitRange", "A LIMITRANGE REFUSES THE NEW PODS", true},
-		{syncrisk.Conflict, "object", "in two apps", "TWO APPS OVERWRITE EACH OTHER", true},
+		{syncrisk.Conflict, "object", "managed by two apps", "TWO APPS OVERWRITE EACH OTHER", true},
 		{syncrisk.BreakingCRD, "CRD", "with a breaking change", "BREAKING CRD CHANGES", true},
 		{syncrisk.LeavesNodes, "DaemonSet", "on fewer nodes", "DAEMONSETS ON FEWER NODES", true},
 		{syncrisk.Prune, "object", "pruned", "PRUNED", false},
@@ -72,7 +72,11 @@ func (v View) risks(apps []result.App) (section riskSection) {
 		if len(list) == 0 {
 			continue
 		}
-		parts = append(parts, kind.counts(list)...)
+		counted := kind
+		if kind.RiskKind == syncrisk.Prune && found[syncrisk.DataLoss] != nil {
+			counted.noun = "other object"
+		}
+		parts = append(parts, counted.counts(list)...)
 		section.isSevere = section.isSevere || kind.isSevere
 		if table := v.riskTable(kind, list); isRoutine(kind.RiskKind) {
 			section.routineTables = append(section.routineTables, table)

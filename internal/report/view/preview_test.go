@@ -29,8 +29,8 @@ func TestPreviewStatesAssumptions(t *testing.T) {
 	for format, text := range map[string]string{"text": new(report.Text).Render(r), "Markdown": report.Markdown(r), "HTML": page} {
 		text = strings.ReplaceAll(text, `\`, "")
 		for _, want := range []string{
-			"The result for 2 apps is based on an assumption.",
-			"shop, wiki: the only cluster is the local one; if this assumption is wrong, pass -f with Secrets",
+			"For 2 apps, the preview makes assumptions, which are listed below.",
+			"shop, wiki: the preview assumes that the only cluster is the local one; to replace this guess with facts, pass -f with Secrets",
 		} {
 			if !strings.Contains(text, want) {
 				t.Errorf("%s lacks %q:\n%s", format, want, text)

@@ -29,7 +29,7 @@ func promotionWarning(p appedit.Promotion) string {
 
 // downgrades lists the containers whose version is newer than that of the source.
 func downgrades(p appedit.Promotion) report.Group {
-	g := report.Group{Title: "DOWNGRADED: " + p.From + " has an older version"}
+	g := report.Group{Title: "DOWNGRADED: the images of " + p.From + " are older than the current ones"}
 	for _, image := range downgradesOf(p) {
 		g.Row(image.App, image.Object, image.Container, image.Before+" -> "+image.After)
 	}
@@ -43,7 +43,7 @@ func promotionGroups(p appedit.Promotion) []report.Group {
 		unpaired.Row(name.App, name.Object, name.Container)
 	}
 	elsewhere := group.Where(p.Images, func(image appedit.PromotedImage) bool { return image.OtherRepository })
-	kept := report.Group{Title: "THE REGISTRY AND PATH STAY THE SAME: check that these images exist"}
+	kept := report.Group{Title: "CHECK THAT THESE IMAGES EXIST: the source app uses another registry or path, so only its tag was copied"}
 	for _, same := range group.By(elsewhere, func(image appedit.PromotedImage) string { return image.After }) {
 		kept.Row(same[0].After, p.From+" has "+same[0].Source)
 	}
@@ -56,7 +56,7 @@ func promotionRemarks(p appedit.Promotion) []string {
 		return nil
 	}
 	if p.Assumed {
-		return []string{"The images of " + p.From + " are read from git. Its Application is not in git, and may override these images."}
+		return []string{"The images of " + p.From + " are read from git. The cluster may run other images, because the Application is not in git and can override them."}
 	}
 	return []string{"The images of " + p.From + " are read from git, and not from a cluster."}
 }

@@ -22,7 +22,7 @@ func (v View) LatestRelease(h *objecthistory.History) *report.Report {
 	entry := h.Entries[len(h.Entries)-1]
 	r := &report.Report{Continues: len(h.Entries) > 1}
 	if !r.Continues {
-		r.Verdict = phrase.Join(" of ", h.Path, h.App) + ": the commits that changed the app's objects, newest first."
+		r.Verdict = "The commits that changed " + cmp.Or(h.Path, "the objects") + " of " + h.App + ", newest first."
 		r.Summary = behindUpstream(h.Behind)
 	}
 	g := report.Group{Title: commitTitle(entry.Commit), Items: v.effectLines("", entry.Effect)}

@@ -81,7 +81,7 @@ func sourcesHeading(list *argoapps.List) *report.Report {
 	editable := len(group.Where(list.Items, func(a argoapps.Listed) bool { return View{}.editPlace(a) != "" }))
 	switch {
 	case len(list.Items) == 0 && len(list.Assumed) > 0:
-		return &report.Report{Verdict: "No Application was found, only " + finding.Count(len(list.Assumed), "possible app") + "."}
+		return &report.Report{Verdict: "No Application was found, but the repository has charts or manifests for " + finding.Count(len(list.Assumed), "app") + "."}
 	case len(list.Items) == 0:
 		return &report.Report{Verdict: apps + "."}
 	case editable == 1 && len(list.Items) == 1:
@@ -90,12 +90,12 @@ func sourcesHeading(list *argoapps.List) *report.Report {
 		return &report.Report{Verdict: fmt.Sprintf("%s. You can change each %s separately, with set or edit.", apps, noun)}
 	case editable == 0:
 		return &report.Report{
-			Verdict: fmt.Sprintf("%s. No %s has a file of its own in this repository.", apps, noun),
+			Verdict: fmt.Sprintf("%s. This repository has no file in which you can change a single %s.", apps, noun),
 			Summary: "To change a file that several apps share, pass --file to set or edit.",
 		}
 	}
 	return &report.Report{
-		Verdict: fmt.Sprintf("%s. You can change %s separately, with set or edit.", apps, finding.Count(editable, noun)),
+		Verdict: fmt.Sprintf("%s. You can change %d of them with set or edit, without affecting the others.", apps, editable),
 		Summary: `"-" means that the app has no file of its own in this repository. To change a shared file, add --file.`,
 	}
 }
@@ -105,7 +105,7 @@ func AssumedApps(count int, listedBy string) string {
 	if count == 0 {
 		return ""
 	}
-	return fmt.Sprintf("Found %s without an Application in git; use %s for a list.", finding.Count(count, "possible app"), listedBy)
+	return fmt.Sprintf("The repository has files for %s that no known Application deploys; use %s for a list.", finding.Count(count, "app"), listedBy)
 }
 
 // SourceTable returns a row for each app.

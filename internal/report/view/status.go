@@ -45,7 +45,7 @@ func (v View) Status(s *status.Report) *report.Report {
 	for _, same := range group.By(waiting, func(a status.App) string { return a.Why }) {
 		reasons.Line("%s: %s", v.list(report.Distinct(same, func(a status.App) string { return a.App })), same[0].Why)
 	}
-	verdict += tally(s.Apps, "app", func(a status.App) string { return string(a.Stage) })
+	verdict += "Migration status of " + tally(s.Apps, "app", func(a status.App) string { return stageWords(a.Stage) })
 	r := newReport(verdict, s.Findings, held, reasons, v.Stages(s.Apps))
 	r.Outcome = controllerLine(s.Controller)
 	r.Failed = s.Waiting > 0
@@ -61,6 +61,19 @@ func (v View) Status(s *status.Report) *report.Report {
 			finding.Command("kubectl apply -f -"))
 	}
 	return r
+}
+
+// stageWords returns the words that follow a count of the apps at a stage.
+func stageWords(stage status.Stage) string {
+	words := map[status.Stage]string{
+		status.Inline:    "not migrated",
+		status.Written:   "in git but not synced yet",
+		status.Adopted:   "reading values from git",
+		status.Leftover:  "with a leftover spec.source",
+		status.HandedOff: "handed off to git",
+		status.Reverted:  "reverted to inline values",
+	}
+	return cmp.Or(words[stage], string(stage))
 }
 
 // nextSteps returns each step once. Of several, each names its apps.

@@ -135,8 +135,8 @@ func allFindings(edits *appedit.Edits, effect *result.Report) (all []finding.Fin
 // The preview tells where a chart comes from in findings of one rule, which only their messages tell apart.
 const (
 	ruleInput    = "preview-input"
-	cachedChart  = "offline: using the cached version of "
-	standInChart = "using the files of "
+	cachedChart  = "using the cached copy of "
+	standInChart = "using the chart in "
 )
 
 func isAboutChartSource(f finding.Finding) bool {
@@ -144,8 +144,8 @@ func isAboutChartSource(f finding.Finding) bool {
 	return f.Rule == ruleInput && namesSource
 }
 
-// fixedVersion matches the revision in "chart web of URL at v1.2.3: ORIGIN", unless that is a branch or a range.
-var fixedVersion = regexp.MustCompile(` at (refs/tags/\S+|v?\d+(\.\d+)*([-+][\w.+-]+)?): `)
+// fixedVersion matches the revision in "chart web of URL at v1.2.3 (ORIGIN)", unless that is a branch or a range.
+var fixedVersion = regexp.MustCompile(` at (refs/tags/\S+|v?\d+(\.\d+)*([-+][\w.+-]+)?) \(`)
 
 // chartSource rewords a finding's message about where a chart was loaded from. It returns "" if the chart comes from
 // the cache and cannot be out of date, unless the output is wide.
@@ -198,7 +198,7 @@ func (v View) editRemarks(edits *appedit.Edits) (lines []string) {
 	}
 	lines = append(lines, v.newVersions(edits)...)
 	if edits.Objects != nil && edits.Objects.OnlyMoved {
-		lines = append(lines, "Apps whose values are still inline in their Application are not changed. By default, these are apl-operator and the git server.")
+		lines = append(lines, "This edit skips the apps that have not been migrated to git, which usually are apl-operator and the git server.")
 	}
 	hasSettings := edits.Objects != nil && edits.Objects.Settings != nil
 	if hasSettings && (v.Wide || edits.MissesFields()) {
@@ -218,7 +218,7 @@ func (v View) newVersions(edits *appedit.Edits) []string {
 	if apps == nil || edits.Refused() {
 		return nil
 	}
-	return []string{"Upgrade apl-controller and CI to this version before you push: an older version may not read the new overrides.yaml of " + v.list(apps) + "."}
+	return []string{"Before you push, update apl-controller and the kubectl apl in your CI to the version that you run here. Older versions may not read the new overrides.yaml of " + v.list(apps) + "."}
 }
 
 // choices describes an edited overrides.yaml: which keys follow the platform, and which keys are left out of the
@@ -226,10 +226,18 @@ func (v View) newVersions(edits *appedit.Edits) []string {
 func (v View) choices(c *appedit.ChoicesChange) (lines []string) {
 	hasOnlyRemovedKeys := c.Followed == nil && c.Removed != nil
 	if !hasOnlyRemovedKeys {
-		lines = append(lines, "Overrides that still receive platform updates: "+cmp.Or(v.list(c.Followed), "none")+" ("+c.File+").")
+		lines = append(lines, followedLine(v.list(c.Followed), c.File))
 	}
 	if c.Removed != nil {
-		lines = append(lines, "Keys removed from the managed values: "+v.list(c.Removed)+" ("+c.File+").")
+		lines = append(lines, "These keys are removed from the values that the platform sets: "+v.list(c.Removed)+" (see "+c.File+").")
 	}
 	return lines
+}
+
+// followedLine says which overrides are merged with the platform's later changes. keys is "" if there are none.
+func followedLine(keys, file string) string {
+	if keys == "" {
+		return "The app has no override left that is merged with platform updates (see " + file + ")."
+	}
+	return "After each platform update, your changes to " + keys + " are applied again (see " + file + ")."
 }

@@ -74,10 +74,11 @@ func (v View) groupObjects(objects []editedObject) (groups []report.Group) {
 			return append(groups, report.Group{Lines: []string{"Also changed (-o wide): " + v.list(others) + "."}})
 		}
 		fate := same[0].fate
+		names := v.list(report.Distinct(same, nameOf))
+		title := phrase.Join(", ", names, fate)
 		if len(same) > 1 && fate != "" {
-			fate = "each of which " + fate
+			title = names + " (each " + fate + ")"
 		}
-		title := phrase.Join(", ", v.list(report.Distinct(same, nameOf)), fate)
 		groups = append(groups, report.Group{Title: title, Diff: v.first(same[0].lines, maxDiffLines)})
 	}
 	return groups
@@ -112,7 +113,7 @@ func fateOf(o result.Object) string {
 		}
 	}
 	if o.Kept != "" {
-		fates = append(fates, "but it stays: "+o.Kept)
+		fates = append(fates, "but it stays in the cluster, because "+o.Kept)
 	}
 	return strings.Join(fates, ", ")
 }

@@ -155,8 +155,8 @@ func TestWhatIsNormalIsNoWarning(t *testing.T) {
 		start, added string
 	}{
 		"a value without a schema": {finding.Finding{Rule: check.RuleSchemaMissing, Severity: finding.Info, Message: "no schema"}, ok, ""},
-		"a cached tag":             {input(cachedChart + "path . of URL at v1.2.0: URL at commit 0a1b"), ok, ""},
-		"a cached branch":          {input(cachedChart + "path . of URL at main: URL at commit 0a1b"), ok, "--fetch updates it"},
+		"a cached tag":             {input(cachedChart + "URL at v1.2.0 (URL at commit 0a1b)"), ok, ""},
+		"a cached branch":          {input(cachedChart + "URL at main (URL at commit 0a1b)"), ok, "--fetch updates it"},
 		"a check that was skipped": {input("a remote $ref was not checked"), "Warning: ", "a remote $ref"},
 	} {
 		edits := editWith(restartedByChecksum())
@@ -177,7 +177,7 @@ func TestCauseComesBeforeChanges(t *testing.T) {
 	effect.Apps[0].Objects = append(effect.Apps[0].Objects, claim)
 	r := View{}.Edits(editWith(effect))
 	r.Outcome = "Nothing was written."
-	const want = "Warning: this change deletes data. The edit changes 3 objects of shop/web, prunes 1 object, and restarts 1 workload.\n\nPRUNED, WITH ITS DATA\n"
+	const want = "Warning: this edit deletes data. The edit changes 3 objects of shop/web, prunes 1 object, and restarts 1 workload.\n\nPRUNED, WITH ITS DATA\n"
 	if text := asText(r); !strings.HasPrefix(text, want) || !strings.HasSuffix(text, "\nNothing was written.\n") {
 		t.Errorf("the report does not start with the loss, or end with the outcome:\n%s", text)
 	}
@@ -187,7 +187,7 @@ func TestOldMistakeIsTheCauseOfMayNotSync(t *testing.T) {
 	effect := restartedByChecksum()
 	effect.Apps[0].Findings = []finding.Finding{{Rule: dryrun.RuleRefused, Severity: finding.Info, Message: "it was invalid before your change"}}
 	lines := strings.Split(asText(View{}.Edits(editWith(effect))), "\n")
-	if !strings.HasPrefix(lines[0], "Warning: this change may not sync.") || !strings.Contains(lines[2], "invalid before your change") {
+	if !strings.HasPrefix(lines[0], "Warning: this edit may not sync.") || !strings.Contains(lines[2], "invalid before your change") {
 		t.Errorf("the cause does not follow the verdict:\n%s", strings.Join(lines, "\n"))
 	}
 }

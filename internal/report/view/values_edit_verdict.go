@@ -46,9 +46,9 @@ func (v View) refusal(edits *appedit.Edits, errors []finding.Finding) string {
 	}
 	switch {
 	case refusing != nil && len(errors) == 0: // Only the lack of a place refuses an edit without an error.
-		return "no file that is specific to " + v.list(refusing) + " can be edited for this change"
+		return "this edit cannot be limited to " + v.list(refusing) + ", because no suitable file belongs only to that app"
 	case refusing != nil:
-		counted := "the edit of " + v.list(refusing) + " has " + finding.Count(len(errors), "error")
+		counted := "the edit of " + v.list(refusing) + " causes " + finding.Count(len(errors), "error")
 		at := " at "
 		if len(errors) > 1 {
 			at = ", the first at "
@@ -73,7 +73,7 @@ func editWarning(edits *appedit.Edits, effect *result.Report, warnings []finding
 	case stopsForFinding:
 		return Cause(causes[0])
 	case worst != "":
-		return "this change " + worst
+		return "this edit " + worst
 	case stuck >= 0:
 		return meaningOf(warnings[stuck])
 	case isIgnored(effect):
@@ -81,9 +81,9 @@ func editWarning(edits *appedit.Edits, effect *result.Report, warnings []finding
 	case assumed >= 0:
 		return edits.Apps[assumed].WhyAssumed()
 	case effect.Uncertain():
-		return "the effect of this change is not fully known"
+		return "the effect of this edit is not fully known"
 	case len(edits.LeftAlone) > 0:
-		return "this change leaves " + finding.Count(len(edits.LeftAlone), "app") + " alone"
+		return "this edit leaves " + finding.Count(len(edits.LeftAlone), "app") + " alone"
 	case unread >= 0:
 		return "the chart does not use " + edits.Apps[unread].Unknown[0].Path
 	case idle >= 0:
@@ -140,9 +140,9 @@ func (v View) extent(edits *appedit.Edits, effect *result.Report) string {
 	edited := v.someApps(report.Distinct(edits.Apps, func(a *appedit.EditResult) string { return a.App }))
 	switch {
 	case len(objects) == 0 && effect.Uncertain():
-		return "targets " + edited
+		return "may or may not change objects of " + edited
 	case len(objects) == 0:
-		return "changes no object of " + edited
+		return "changes no object in " + edited
 	}
 	changed := v.someApps(appNames(effect.Apps, func(a result.App) bool { return len(a.Objects) > 0 }))
 	parts := []string{"changes " + finding.Count(len(objects), "object") + " of " + changed}

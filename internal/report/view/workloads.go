@@ -18,11 +18,11 @@ import (
 func (v View) Containers(list *objects.ContainerList) *report.Report {
 	workloads := report.Distinct(list.Items, objects.ListedContainer.WorkloadKey)
 	apps := report.Distinct(list.Items, func(c objects.ListedContainer) string { return c.App })
-	verdict := fmt.Sprintf("%s in %s of %s",
+	verdict := fmt.Sprintf("Found %s in %s of %s",
 		finding.Count(len(list.Items), "container"), finding.Count(len(workloads), "workload"), finding.Count(len(apps), "app"))
 	unlimited := group.Where(list.Items, func(c objects.ListedContainer) bool { return c.MemoryLimit == "" })
 	if len(unlimited) > 0 {
-		verdict += fmt.Sprintf(", %d without a memory limit", len(unlimited))
+		verdict += ". The memory limit is missing in " + finding.Count(len(unlimited), "container")
 	}
 	r := newReport(verdict+".", nil, v.ContainerTable(list))
 	if assumed := group.Where(list.Items, func(c objects.ListedContainer) bool { return c.Assumed }); len(assumed) > 0 {

@@ -101,7 +101,7 @@ func TestFindAsksTheTemplate(t *testing.T) {
 
 		"a guard says why": {
 			spec: guard + image, defaults: "{host: a.test, path: p/q}", changes: "spec.image=b.test/p/q:1",
-			want: `misses a at host: "set trust to use another host"`,
+			want: `misses a at host "set trust to use another host"`,
 		},
 		"a guard that takes the wanted value": {
 			spec: "{{ if gt (int .Values.count) 1 }}{{ fail \"too many\" }}{{ end }}\ncount: {{ .Values.count }}", defaults: "count: 1",
@@ -152,7 +152,7 @@ func TestFindAsksTheTemplate(t *testing.T) {
 			result := fixture.Must(release.Find(t.Context(), []keysearch.Want{want}))
 			got := describe(result)
 			if len(result.Misses) > 0 && result.Misses[0].Err != nil {
-				_, message, _ := strings.Cut(result.Misses[0].Err.Error(), "rejects the values")
+				_, message, _ := strings.Cut(result.Misses[0].Err.Error(), "fails with the message")
 				got += " at " + itempath.String(result.Misses[0].Key) + message
 			}
 			if got != tc.want {

@@ -79,7 +79,7 @@ func (s *Scanner) Values(id app.ID, file string, doc *values.Document, above int
 	})
 	if len(doc.Warnings) > 0 || doc.MoreDocuments {
 		r.add(unread(s.detector.Scan(doc.Text()), hits), func(_ secret.Hit, f *finding.Finding) {
-			f.Message = "in text that Helm ignores: " + f.Message
+			f.Message = f.Message + ", in a part of the file that Helm ignores"
 		})
 	}
 	return r.findings
@@ -169,7 +169,7 @@ func (r *report) add(hits []secret.Hit, place func(secret.Hit, *finding.Finding)
 		r.used[i].Store(true)
 		e := r.config.Secrets[i]
 		f := finding.Finding{Rule: e.Rule, Severity: finding.Info, App: r.id.String(), File: layout.ConfigFile, Line: e.Line, Column: e.Column, Path: e.Path,
-			Message: "accepted and committed as is: " + e.Reason, Secret: finding.Secret{IsAccepted: true}}
+			Message: finding.AcceptedSecret(e.Reason), Secret: finding.Secret{IsAccepted: true}}
 		if !slices.Contains(r.findings, f) {
 			r.findings = append(r.findings, f)
 		}

@@ -39,7 +39,7 @@ func TestEachSecretOfSeveralDocumentsIsReportedOnce(t *testing.T) {
 			}
 			var got []string
 			for _, f := range scanner.Values(app.ID{Namespace: "shop", Release: "web"}, doc.Name, doc, 0) {
-				if strings.HasPrefix(f.Message, "in text that Helm ignores") {
+				if strings.HasSuffix(f.Message, "that Helm ignores") {
 					got = append(got, "ignored")
 				} else {
 					got = append(got, fmt.Sprint(f.Line))

@@ -97,7 +97,7 @@ func (p *planner) excepted(f finding.Finding, used []bool) bool {
 		}
 		if !used[i] {
 			p.plan.Findings = append(p.plan.Findings, finding.Finding{Rule: e.Rule, Severity: finding.Info, App: f.App, File: layout.ConfigFile,
-				Line: e.Line, Column: e.Column, Path: e.Path, Message: "accepted and committed as is: " + e.Reason})
+				Line: e.Line, Column: e.Column, Path: e.Path, Message: finding.AcceptedSecret(e.Reason)})
 			p.plan.accepted = append(p.plan.accepted, e.Path)
 		}
 		used[i] = true

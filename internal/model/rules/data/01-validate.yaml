@@ -658,7 +658,7 @@ rules:
 - id: shadowed-managed
   severity: info
   class: notice
-  meaning: custom file sets a key that the platform sets
+  meaning: your override replaces a value that the platform sets
   cause: >-
     A key is in both values files. The custom value overrides the managed one, removes it (null), repeats it, or has no
     effect (an empty map). While the override exists, the platform's future changes to that key have no effect.
@@ -820,7 +820,7 @@ rules:
 - id: values-refused
   severity: error
   class: futile
-  meaning: a custom value makes the API server refuse an object
+  meaning: the API server would refuse an object with your value
   cause: >-
     The chart renders, but an object fails the API server's validation, so the sync fails. The app does not have this
     problem without the custom values file. The finding points to the most specific key that you can remove to fix the

@@ -259,7 +259,7 @@ rules:
 - id: apply-overwrites
   severity: warning
   class: harm
-  meaning: a file is not from the app's current render
+  meaning: git has changed since your file was rendered
   cause: >-
     The file passed to `apply -f` does not match what the app currently renders. The digest of an object is different or
     missing, or the object was rendered from another app. Applying the file can revert a later change.
@@ -272,7 +272,7 @@ rules:
 - id: undo-overwrites
   severity: warning
   class: harm
-  meaning: an undo would also revert a later change
+  meaning: this undo also reverts a later change
   cause: >-
     A later commit changed a value or a line that `undo` would revert, so the later change would be lost too. If a
     person made the later commit, `undo` writes nothing, even with `--yes`. If the later commit is an App Platform

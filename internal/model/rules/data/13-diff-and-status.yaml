@@ -239,7 +239,7 @@ rules:
 - id: list-had-duplicate
   severity: warning
   class: notice
-  meaning: a changed list had an entry twice
+  meaning: a duplicate list entry may block the change
   cause: >-
     The list had two entries with one name before the change. Client-side apply mishandles such a list: it can leave the old
     value, or remove both entries.
@@ -526,7 +526,7 @@ rules:
 - id: image-missing
   severity: warning
   class: futile
-  meaning: the registry does not have a new image
+  meaning: the new image was not found in its registry
   cause: >-
     The change gives an image another tag or digest. The registry serves the old image, and answers 404 for the new one,
     so the new pods cannot start. Only the CI check and commands with `--fetch` or `--push` query the registry.
