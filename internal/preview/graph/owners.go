@@ -175,11 +175,11 @@ func (w *Pairing) handOver(ctx context.Context) bool {
 	added := map[string]*Pair{}
 	for _, p := range pairs {
 		if p.Before == nil {
-			added[p.place()] = p
+			added[p.Place()] = p
 		}
 	}
 	for _, p := range pairs {
-		next := added[p.place()]
+		next := added[p.Place()]
 		isFromSet := p.HasSetAsOwner()
 		if p.After != nil || next == nil {
 			continue

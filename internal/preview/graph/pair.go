@@ -195,8 +195,8 @@ func (p *Pair) IsAtOrBelow(holds func(*Pair) bool) bool {
 	return p != nil && (holds(p) || p.Owner.IsAtOrBelow(holds))
 }
 
-// place identifies an Application or set among all clusters.
-func (p *Pair) place() string {
+// Place identifies an Application or set among all clusters.
+func (p *Pair) Place() string {
 	for above := p.Owner; above != nil; above = above.Owner {
 		if !above.IsSet() {
 			if p.After == nil {

@@ -42,6 +42,7 @@ type index struct {
 	relabelled         func() []changedNamespace
 	changedRanges      func() []changedNamespace
 	changedProjects    func() map[string]bool
+	generatedApps      func() map[generatedName][]*graph.Pair
 	changedDefinitions func() map[*graph.Pair][]artifact.GroupKind
 }
 
@@ -67,6 +68,7 @@ func newIndex(c Change) *index {
 	x.relabelled = sync.OnceValue(x.findRelabelled)
 	x.changedRanges = sync.OnceValue(x.findChangedRanges)
 	x.changedProjects = sync.OnceValue(x.findChangedProjects)
+	x.generatedApps = sync.OnceValue(x.findGeneratedApps)
 	x.changedDefinitions = sync.OnceValue(x.findChangedDefinitions)
 	return x
 }

@@ -63,7 +63,7 @@ type stage func(x *index, ctx context.Context, p *graph.Pair) []Problem
 func Find(ctx context.Context, c Change) []Problem {
 	x := newIndex(c)
 	stages := []stage{
-		(*index).strayApplication, (*index).notPermitted, (*index).sharedObjects, (*index).missingNamespaces, (*index).refusedNamespace,
+		(*index).strayApplication, (*index).takenName, (*index).notPermitted, (*index).sharedObjects, (*index).missingNamespaces, (*index).refusedNamespace,
 		(*index).brokenByDefinitions, (*index).olderVersions, (*index).forbiddenPods, (*index).limitedPods, (*index).movedSeals,
 		(*index).brokenByLosses, (*index).newReferences, (*index).lateObjects,
 		(*index).movedPorts, (*index).updatedImages, (*index).neededSignature,
