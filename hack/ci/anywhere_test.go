@@ -105,19 +105,19 @@ func TestActionInAPlainRepository(t *testing.T) {
 		commands      []string
 		heading       string
 	}{
-		"no validation":       {change: "secret", inputs: files{"validate": "false", "validate-fail-on": "error"}, heading: "### ✅ Adds the Secret"},
+		"no validation":       {change: "secret", inputs: files{"validate": "false", "validate-fail-on": "error"}, heading: "### ✅ This change adds the Secret"},
 		"a scheduled run":     {change: "sound", event: "schedule", inputs: files{}, fails: true, commands: []string{"::error file=shop/service.yaml"}},
-		"an old warning":      {change: "sound", inputs: files{"validate-fail-on": "warning"}, heading: "### ✅ Changes"},
+		"an old warning":      {change: "sound", inputs: files{"validate-fail-on": "warning"}, heading: "### ✅ This change updates"},
 		"a misspelt severity": {change: "sound", inputs: files{"validate-fail-on": "errors"}, fails: true, commands: []string{"::error " + own + "the input validate-fail-on"}},
 		"the way back for a finding": {
 			change: "secret", inputs: files{"validate-fail-on": "never"}, commands: []string{"::error file=shop/login.yaml"}, heading: "### ❌ Error in",
 		},
-		"the way back for a risk": {change: "claim", inputs: files{"fail-on": "never"}, heading: "### ❌ May delete"},
+		"the way back for a risk": {change: "claim", inputs: files{"fail-on": "never"}, heading: "### ❌ This change may delete"},
 		"validate-args checks everything": {
-			change: "sound", inputs: files{"validate-args": "--skip-charts"}, fails: true, commands: []string{"::error file=shop/service.yaml"}, heading: "### ✅ Changes",
+			change: "sound", inputs: files{"validate-args": "--skip-charts"}, fails: true, commands: []string{"::error file=shop/service.yaml"}, heading: "### ✅ This change updates",
 		},
 		"unless only new findings count": {
-			change: "sound", inputs: files{"validate-args": "--skip-charts", "validate-fail-on": "error"}, heading: "### ✅ Changes",
+			change: "sound", inputs: files{"validate-args": "--skip-charts", "validate-fail-on": "error"}, heading: "### ✅ This change updates",
 		},
 		"a flag that only diff has": {
 			change: "sound", inputs: files{"args": "--merge-base", "validate-fail-on": "never"},

@@ -217,11 +217,11 @@ func TestActionCases(t *testing.T) {
 		"fail-on has no difference to judge": {prepare: func(j *job) { j.inputs["fail-on"], j.inputs["diff-args"] = "data-loss", "docs/wiki" },
 			summary: "1 unchanged"},
 		"fail-on blocks": {prepare: func(j *job) { j.inputs = files{"args": "--offline", "validate": "false", "fail-on": "not-compared"} },
-			fails: true, commands: []string{"::error " + own + "Blocked: this change can affect apps that were not compared (fail-on: not-compared)"}, summary: "1 not compared", comment: "Fails --fail-on"},
+			fails: true, commands: []string{"::error " + own + "Blocked: this change can affect apps that were not compared (fail-on: not-compared)"}, summary: "1 not compared", comment: "The check fails because of --fail-on"},
 		"the flag in diff-args blocks too": {prepare: func(j *job) {
 			j.inputs = files{"args": "--offline", "validate": "false", "diff-args": "--fail-on=not-compared"}
 		},
-			fails: true, commands: []string{"::error " + own + "Blocked: this change can affect apps that were not compared (fail-on: not-compared)"}, summary: "1 not compared", comment: "Fails --fail-on"},
+			fails: true, commands: []string{"::error " + own + "Blocked: this change can affect apps that were not compared (fail-on: not-compared)"}, summary: "1 not compared", comment: "The check fails because of --fail-on"},
 		"a typo in fail-on": {prepare: func(j *job) { j.inputs["fail-on"] = "dataloss" },
 			fails: true, commands: []string{"::error " + own + "diff could not"}, summary: "No preview", comment: "No preview"},
 		"a shallow clone is deepened": {prepare: func(j *job) { reclone(j, pr.merge, 1) }, summary: "1 changed", comment: "1 changed"},
