@@ -84,7 +84,7 @@ func (s *loading) open(ctx context.Context) error {
 	}
 	info, err := fs.Stat(checkout.Files, checkout.Dir)
 	if errors.Is(err, fs.ErrNotExist) || err == nil && !info.IsDir() {
-		return fmt.Errorf("the repo has no folder %q", phrase.Printable(s.Path))
+		return fmt.Errorf("the repo has no folder %q", s.Path)
 	}
 	if err != nil {
 		return err

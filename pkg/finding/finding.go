@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"slices"
-	"strconv"
 	"strings"
 )
 
@@ -89,7 +88,7 @@ type Secret struct {
 
 // AcceptedSecret returns the message about a secret that an exception with the given reason lets into git.
 func AcceptedSecret(reason string) string {
-	return "an exception in .apl.yaml allows this secret in git, with the reason " + strconv.Quote(reason)
+	return `an exception in .apl.yaml allows this secret in git, with the reason "` + reason + `"`
 }
 
 // HasError reports whether any finding has severity Error.

@@ -94,7 +94,7 @@ func (o *diffOptions) newExceptions(repo *source.Repo, detector *secret.Detector
 			return old.App == e.App && old.File == e.File && old.Path == e.Path && old.Rule == e.Rule
 		}
 		if e.Rule != scan.RuleLeftOut && !slices.ContainsFunc(earlier, isSame) {
-			note := fmt.Sprintf("The change adds an exception that allows the secret %s of %s in git, with the reason %q.", e.Path, cmp.Or(e.File, e.App.String()), e.Reason)
+			note := fmt.Sprintf(`The change adds an exception that allows the secret %s of %s in git, with the reason "%s".`, e.Path, cmp.Or(e.File, e.App.String()), e.Reason)
 			notes = append(notes, phrase.Printable(detector.Mask(note)))
 		}
 	}

@@ -21,7 +21,7 @@ func (t Target) explain(err error) error {
 	if !ok {
 		return fmt.Errorf("%s: %w", t.Name(), err)
 	}
-	cause := fmt.Errorf("%s in the app %s has no field for %s", t.Name(), t.app.Name, missing.Field)
+	cause := fmt.Errorf("%s in the app %s: %w", t.Name(), t.app.Name, err)
 	if _, isPatched := workload.PatchOf(t.Object); !isPatched {
 		return finding.Errorf("%w; change the object with %s", cause, t.editCommand())
 	}
