@@ -55,7 +55,7 @@ func (c *description) stateDoubt() {
 	}
 	for i, f := range c.Findings {
 		if f.Severity == finding.Error {
-			c.Findings[i].Message += result.GuessedSettings
+			c.Findings[i].Message += result.IfDeployedSuffix
 		}
 	}
 }

@@ -21,7 +21,7 @@ import (
 // accountForFiles returns an entry for each changed file that an app could deploy, but that no app reads. It adds the
 // charts whose Applications are unknown, and the links that Argo CD refuses.
 func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[string]error) (entries []result.App) {
-	const next = "pass its Application with -f, or add the path to preview.ignore in .apl.yaml"
+	const noReader = "no known Application reads this path; pass its Application with -f, or add the path to preview.ignore in .apl.yaml"
 	l := apps.NewLedger(pairs)
 	omitted := map[graph.Omission]bool{}
 	onOtherBranch := sync.OnceValue(func() changeset.Paths { return apps.NamedForOtherBranches(pairs, l) })
@@ -30,7 +30,7 @@ func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[s
 		case apps.Work.Tree.Escapes(name) && !apps.Base.Tree.Escapes(name):
 			entries = append(entries, escapingLink(name))
 		case failedGuesses[name] != nil:
-			entry := unowned(name, fmt.Sprintf("no known Application reads this path; %s. Without an Application, %v", next, failedGuesses[name]))
+			entry := unowned(name, fmt.Sprintf("%s. Without an Application, %v", noReader, failedGuesses[name]))
 			if broken, isBroken := errors.AsType[assume.BrokenGuessError](failedGuesses[name]); isBroken {
 				entry.Rendering = result.FailsAlike
 				entry.Unproven = []string{name}
@@ -45,7 +45,7 @@ func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[s
 			omitted[omission] = true
 			entries = append(entries, unowned(omission.Path, omission.Kustomization+" does not list it, so it is not deployed; add it there, or remove it"))
 		default:
-			entries = append(entries, unowned(name, "no known Application reads this path; "+next))
+			entries = append(entries, unowned(name, noReader))
 		}
 	}
 	for _, dir := range changeset.TopCharts(apps.Work.Tree) {

@@ -120,9 +120,13 @@ func StartsWithObject(message string) bool { return objectPrefix.MatchString(mes
 
 // addsTo reports whether a path tells the reader of a message anything. The root does not, and neither does a path that the message names.
 func addsTo(message, path string) bool {
+	isRoot := path == "" || path == "."
+	if isRoot {
+		return false
+	}
 	isNamed := slices.ContainsFunc(strings.Fields(message), func(word string) bool { return strings.Trim(word, "():;,") == path })
 	isPlainWord := !strings.ContainsAny(path, ".[") // Such a word can be in the message by chance.
-	return path != "" && path != "." && (!isNamed || isPlainWord)
+	return !isNamed || isPlainWord
 }
 
 // repeatsFixes reports whether a cause has the severity and the fixes of the cause above it.

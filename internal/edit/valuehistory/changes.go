@@ -109,7 +109,7 @@ func (s pathSet) overlaps(path values.Path) bool {
 	return i < len(s) && s[i].HasPrefix(path) || i > 0 && path.HasPrefix(s[i-1])
 }
 
-// changedPaths returns the paths whose value or layer differs. An override that repeats the value that the platform sets counts,
+// changedPaths returns the paths whose value or layer differs. An override that repeats the managed value counts,
 // because the key stops following the platform.
 func changedPaths(before, after snapshot) pathSet {
 	var ofValues pathSet

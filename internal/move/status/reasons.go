@@ -64,15 +64,16 @@ func (r *reporter) dropSource(a *App, code controllerstatus.Reason, why string) 
 func (r *reporter) notSynced(name string, e evidence) reason {
 	root := r.in.RootApp
 	held := r.notPushed(name)
+	noRoot := "the cluster has no Application " + root + ", which would sync the app from git"
 	switch {
 	case e.root == nil && e.file && held.waits && (r.pushed != nil || r.committed != nil && !r.committed[name]):
 		return reason{held.code, "its Application file " + held.why, held.next, true}
 	case e.root == nil && root == argocd.RootApp && r.in.Operator.Running():
 		return reason{codeNoRootApp, "waiting for apl-operator to create the root app " + root, finding.Command("kubectl apl status --watch"), true}
 	case e.root == nil && r.in.Repo == nil:
-		return reason{codeNoRootApp, "the cluster has no Application " + root + ", which would sync the app from git", finding.Command("kubectl apl bootstrap --help"), true}
+		return reason{codeNoRootApp, noRoot, finding.Command("kubectl apl bootstrap --help"), true}
 	case e.root == nil:
-		return reason{codeNoRootApp, "the cluster has no Application " + root + ", which would sync the app from git", r.withRoot(finding.Command("kubectl apl bootstrap")), true}
+		return reason{codeNoRootApp, noRoot, r.withRoot(finding.Command("kubectl apl bootstrap")), true}
 	case e.root.Reported().Sync == "" && !r.trouble(e.root).waits:
 		return reason{controllerstatus.NotApplied, "waiting for Argo CD to refresh the root app " + root,
 			finding.Command("kubectl get pods -n", r.in.Namespace), true}

@@ -75,7 +75,7 @@ func newFailureWords(apps []result.App) string {
 	if i < 0 {
 		return ""
 	}
-	cause, isGuess := strings.CutSuffix(whyNotRendered(apps[i]), result.GuessedSettings)
+	cause, isGuess := strings.CutSuffix(whyNotRendered(apps[i]), result.IfDeployedSuffix)
 	verb := "breaks the rendering of "
 	if isGuess {
 		verb = "may break the rendering of "
