@@ -114,7 +114,7 @@ func TestValueFilesInAFolderOfTheChart(t *testing.T) {
 		"web/values/eu.yaml": "size: 2\n", "web/values/us.yaml": "{}\n",
 	}))
 	r.expect(t, "values web --set size=5 --write --no-commit --offline", plugin.ExitFinding, "^Refused.*web/values/eu.yaml, web/values/us.yaml")
-	r.expect(t, "values web/values/us.yaml --set size=5 --write --no-commit --offline", plugin.ExitDone, "^Warning: no known Application applies")
+	r.expect(t, "values web/values/us.yaml --set size=5 --write --no-commit --offline", plugin.ExitDone, "^Warning: no known Application deploys")
 	fixture.Same(t, "the changed files", strings.TrimSpace(gittest.Repo{Dir: r.dir}.Git(t, "diff", "--name-only")), "web/values/us.yaml")
 }
 

@@ -52,7 +52,7 @@ func TestOfferToFetch(t *testing.T) {
 	}{
 		{args: "values one --offline", answer: "y", want: "--fetch"},
 		{args: "values --search colour", answer: "n", questions: 1, want: "chart-missing"},
-		{args: "values one --set colour=blue", answer: "y", questions: 1, fetches: true, want: "changes 1 object of"},
+		{args: "values one --set colour=blue", answer: "y", questions: 1, fetches: true, want: "changes 1 object in"},
 		{args: "values --search colour", answer: "n", want: "Found 2 keys"},
 	} {
 		cmd := exec.CommandContext(t.Context(), "kubectl-apl", strings.Fields(step.args)...)

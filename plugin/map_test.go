@@ -57,17 +57,17 @@ func TestSetInAppsThatAreNotKnown(t *testing.T) {
 		// changed lists the files that are written.
 		want, changed string
 	}{
-		"known apps come first": {nil, image, 0, "OK: this changes 1 object of test", "test/kustomization.yaml"},
-		"a folder":              {nil, image + " --app prod/", 0, "^Warning: no known Application applies prod.*preview.ignore", "prod/kustomization.yaml"},
+		"known apps come first": {nil, image, 0, `OK: this changes 1 object in the app "test"`, "test/kustomization.yaml"},
+		"a folder":              {nil, image + " --app prod/", 0, `^Warning: no known Application deploys "prod".*preview.ignore`, "prod/kustomization.yaml"},
 		"a set":                 {nil, image + " --app fleet", 0, "^Warning: this affects all apps of the ApplicationSet fleet", "edge/kustomization.yaml"},
-		"a file":                {files{"prod/kustomization.yaml": "resources: [../base]\nimages: [{name: shop, newTag: v1}]\n"}, image + " --file prod/kustomization.yaml", 0, "applies prod", "prod/kustomization.yaml"},
+		"a file":                {files{"prod/kustomization.yaml": "resources: [../base]\nimages: [{name: shop, newTag: v1}]\n"}, image + " --file prod/kustomization.yaml", 0, `deploys "prod"`, "prod/kustomization.yaml"},
 		"its immutable field": {
 			files{"jobs/job.yaml": "{apiVersion: batch/v1, kind: Job, metadata: {name: job}, spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: 'job:v1'}]}}}}"},
 			"set image job/job main=job:v2 --yes", 0, "^Warning: this edit may not sync.*if the app is deployed with the assumed settings", "jobs/job.yaml",
 		},
-		"a folder of manifests": {files{"jobs/job.yaml": job}, "set image deployment/job main=job:v2", 0, "deploys the folder jobs", "jobs/job.yaml"},
+		"a folder of manifests": {files{"jobs/job.yaml": job}, "set image deployment/job main=job:v2", 0, `deploys the manifests in "jobs"`, "jobs/job.yaml"},
 		"an app of the set":     {nil, image + " --app web-oslo", 2, `no app "web-oslo" was found in git, but the ApplicationSet fleet may generate it`, ""},
-		"a shared base":         {nil, memory + " --app test", 0, "^OK: this changes 1 object of test", "test/kustomization.yaml"},
+		"a shared base":         {nil, memory + " --app test", 0, `^OK: this changes 1 object in the app "test"`, "test/kustomization.yaml"},
 		"without an overlay":    {files{"apps/test.yaml": ofBase}, memory + " --app test", 1, "also for apps of the ApplicationSet fleet", ""},
 		"with its file":         {nil, memory + " --app test --file base/web.yaml", 0, `3 apps \(fleet, prod, test\)`, "base/web.yaml"},
 		"with all its apps":     {nil, memory + " --app test --app fleet --app prod", 0, "3 apps.*--file base/web.yaml", "edge/kustomization.yaml prod/kustomization.yaml test/kustomization.yaml"},

@@ -89,7 +89,7 @@ func TestFirstLineOfAnEdit(t *testing.T) {
 	}{
 		"an autoscaler": {
 			files{more: "{apiVersion: keda.sh/v1alpha1, kind: ScaledObject, metadata: {name: load}, spec: {scaleTargetRef: {name: web}}}"},
-			replicas, "^Warning: an autoscaler.*ScaledObject load", "replicas-autoscaled",
+			replicas, `^Warning: an autoscaler.*ScaledObject "load"`, "replicas-autoscaled",
 		},
 		"the old digest":         {nil, "set image deployment/web main=web:2" + digest, "^Warning: a new tag keeps the old digest", "image-digest-stale"},
 		"Image Updater":          {updated("docker.io/library/web:>=1"), "set image deployment/web main=web:2", "^Warning: the new image can be replaced", "image-updater"},
@@ -98,7 +98,7 @@ func TestFirstLineOfAnEdit(t *testing.T) {
 			files{"updater.yaml": "{apiVersion: a.io/v1, kind: ImageUpdater, metadata: {name: a}, spec: {applicationRefs: [{namePattern: s*, images: [imageName: web]}]}}"},
 			"set image deployment/web main=web:2", "^Warning: the new image can be replaced", "image-updater",
 		},
-		"inline values":            {files{"apps/shop.yaml": inline}, replicas, "^OK: this changes 1 object of shop[^*]*$", ""},
+		"inline values":            {files{"apps/shop.yaml": inline}, replicas, `^OK: this changes 1 object in the app "shop"[^*]*$`, ""},
 		"those without an owner":   {files{"apps/shop.yaml": inline, "root.yaml": ""}, replicas, "^Warning: .*kubectl apply -f apps/shop.yaml", "application-unapplied"},
 		"an app that is not known": {files{"apps/b.yaml": teamApplication("b", folderSource("b, plugin: {}")), "b/a.txt": ""}, replicas + " --app shop", `^OK.*1 other app \(b\)`, ""},
 		"an ignored field": {
@@ -111,7 +111,7 @@ func TestFirstLineOfAnEdit(t *testing.T) {
 		"no automated sync": {files{"apps/shop.yaml": manual(plain)}, replicas, "^OK.*Next.*argocd app sync shop$", "argocd app sync shop"},
 		"nor in its owner": {
 			files{"apps/shop.yaml": manual(inline), "zoo.yaml": manual(teamApplication("zoo", folderSource("apps"))), "root.yaml": ""},
-			replicas, "^OK: this changes 1 object of shop.*argocd app sync zoo shop", "argocd app sync zoo shop",
+			replicas, `^OK: this changes 1 object in the app "shop".*argocd app sync zoo shop`, "argocd app sync zoo shop",
 		},
 		"a set that syncs its apps": {rollingSet("{}", ""), replicas, quiet, ""},
 		"one that holds them":       {rollingSet("{maxUpdate: 0}", "automated: {}"), replicas, "^OK.*Next.*argocd app sync shop$", "argocd app sync shop"},
@@ -189,7 +189,7 @@ func TestAppOnAnotherBranch(t *testing.T) {
 	git.Git(t, "switch", "-q", "prod")
 	r.expect(t, "set replicas deployment/web 3", 0, "^OK")
 	git.Git(t, "switch", "-qc", "more-pods")
-	r.expect(t, "set replicas deployment/web 3", 0, "^OK.*branch prod")
+	r.expect(t, "set replicas deployment/web 3", 0, `^OK.*branch "prod"`)
 }
 
 func TestValuesThatSetWrites(t *testing.T) {

@@ -81,7 +81,7 @@ func BenchmarkSetOfManyWorkloads(b *testing.B) {
 				repo.Commit(b, files)
 				return func() time.Duration {
 					out, took := cpuOf(b, "../bin/kubectl-apl", "set", "registry", "--all", "old.test=new.test", "--repo", repo.Dir)
-					if !strings.HasPrefix(string(out), fmt.Sprintf("OK: this changes %d objects of prod,", workloads)) {
+					if !strings.HasPrefix(string(out), fmt.Sprintf(`OK: this changes %d objects in the app "prod",`, workloads)) {
 						b.Fatalf("want all workloads to change:\n%s", out)
 					}
 					return took

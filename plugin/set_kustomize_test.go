@@ -173,7 +173,7 @@ func TestSetWithoutAChart(t *testing.T) {
 		files                  files
 		command, want, changed string
 	}{
-		"a shared base":    {nil, memory, "^OK: this changes 1 object of prod,", newPatch},
+		"a shared base":    {nil, memory, `^OK: this changes 1 object in the app "prod",`, newPatch},
 		"a copied list":    {files{"base/web.yaml": plainWeb + "      tolerations: [key: a]\n"}, taint, "^OK.*has a copy of tolerations", newPatch},
 		"a shared folder":  {sharedFolder, memory, "^Refused.*kustomization.yaml would set this for both prod and test.*--file prod/kustomization.yaml", ""},
 		"with that file":   {sharedFolder, memory + " --file prod/kustomization.yaml", "^OK.* 2 apps", newPatch},

@@ -147,7 +147,7 @@ func TestEditOfAnObjectThatAnotherAppApplies(t *testing.T) {
 		files["apps/"+name+".yaml"] = teamApplication(name, folderSource(name+", directory: {recurse: true}"))
 		files[name+"/web.yaml"] = strings.Replace(plainWeb, "name: web", "name: web\n  namespace: shop", 1)
 	}
-	newRemoteRepo(t, files).expect(t, "set replicas deployment/web 5 --app a --offline", 0, "^Warning.*the app b also applies this object")
+	newRemoteRepo(t, files).expect(t, "set replicas deployment/web 5 --app a --offline", 0, `^Warning.*the app "b" also applies this object`)
 }
 
 // Each root is the installation of one cluster, although their files share a folder.

@@ -135,11 +135,11 @@ func TestPromote(t *testing.T) {
 		"a chart in a kustomization": {files: with(inKustomization("staging", "tag: '2'\n"), inKustomization("prod", "tag: '1'\n")), want: "^OK", images: "shop:2"},
 		"an assumed source": {
 			files: with(overlays(webAs("web", "shop:1"), "", ""), files{"envs/dev/kustomization.yaml": "resources: [../../base]\nimages: [{name: shop, newTag: '2'}]\n"}),
-			args:  "prod --from envs/dev", want: "^OK.*envs/dev are read from git.* the Application is not in git", images: "shop:2",
+			args:  "prod --from envs/dev", want: "^OK.*are read from git .envs/dev.*if an Application outside git overrides them", images: "shop:2",
 		},
 		"several targets, and the source among them": {
 			files: with(plain(webAs("web", "shop:2"), webAs("web", "shop:1")), files{"edge/all.yaml": webAs("web", "shop:0"), "apps/edge.yaml": teamApplication("edge", folderSource("edge"))}),
-			args:  "--from staging --app *", want: `^OK: this changes 2 objects of 2 apps \(edge, prod\)`, images: "shop:2",
+			args:  "--from staging --app *", want: `^OK: this changes 2 objects in 2 apps \(edge, prod\)`, images: "shop:2",
 		},
 		"as JSON": {
 			files: plain(webAs("web", "shop:2"), webAs("web", "shop:1")), args: promote + " -o json", images: "shop:2",
@@ -155,15 +155,15 @@ func TestPromote(t *testing.T) {
 			args:  promote + " --keep-going", code: 1, want: "^Incomplete", images: "shop:1 db:2",
 		},
 		"a partner without a tag":     {files: plain(webAs("web", "shop"), webAs("web", "shop:1")), code: 1, want: "^Refused.*without a valid tag"},
-		"a key that sets another too": {files: charts(extra, "tag: '2'", "tag: '1'\nbill: true"), code: 1, want: "^Refused.*shares its image setting with main in deployment/bill"},
+		"a key that sets another too": {files: charts(extra, "tag: '2'", "tag: '1'\nbill: true"), code: 1, want: `^Refused.*and the container "main" in deployment/bill need different tags`},
 		"also in a kustomization": {
-			files: with(inKustomization("staging", "tag: '2'\n"), inKustomization("prod", "tag: '1'\nbill: true\n")), code: 1, want: "^Refused.*shares its image setting with main in deployment/bill",
+			files: with(inKustomization("staging", "tag: '2'\n"), inKustomization("prod", "tag: '1'\nbill: true\n")), code: 1, want: `^Refused.*and the container "main" in deployment/bill need different tags`,
 		},
 		"an entry that sets a container which is to stay": {
-			files: withEntry("shop:3", "shop:2"), code: 1, want: "^Refused.*shares its image setting with main in deployment/job",
+			files: withEntry("shop:3", "shop:2"), code: 1, want: `^Refused.*and the container "main" in deployment/job need different tags`,
 		},
 		"an entry for two tags": {
-			files: withEntry("shop:3", "shop:4"), code: 1, want: "^Refused.*shares its image setting with main in deployment/",
+			files: withEntry("shop:3", "shop:4"), code: 1, want: `^Refused.*and the container "main" in deployment/[a-z]+ need different tags`,
 		},
 		"a key for two tags": {files: charts(ownTag, "tag: '2'\njobTag: '3'", "tag: '1'"), code: 1, want: "^Refused.*so they cannot have different tags"},
 		"a tag that is a secret": {
@@ -201,7 +201,7 @@ func TestPromoteFromAnotherBranch(t *testing.T) {
 	files := overlayFiles("staging", "prod")
 	files["apps/staging.yaml"] = strings.Replace(files["apps/staging.yaml"], "HEAD", "next", 1)
 	r, git := newRepoWithAuthor(t, files)
-	r.expect(t, "set image --from staging --app prod --offline", 2, "staging tracks the branch next, so the work tree does not show its images")
+	r.expect(t, "set image --from staging --app prod --offline", 2, `the app "staging" deploys from the branch "next", and not from your work tree`)
 	git.Git(t, "switch", "-qc", "next")
 	r.expect(t, "set image --from staging --app prod --offline", 0, "Nothing to do")
 }

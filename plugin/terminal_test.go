@@ -85,6 +85,8 @@ func fits(ts *testscript.TestScript, neg bool, args []string) {
 		_ = ts.Exec("kubectl-apl", run...) // onTerminal checks the exit code
 		for word := range strings.FieldsSeq(ts.ReadFile("stdout")) {
 			whole[strings.Trim(word, "():")] = true
+			quoted := `"` + strings.Trim(word, "():,") + `"` // A short note quotes the apps that -o wide has in a heading.
+			whole[quoted], whole[quoted+","] = true, true
 			for i, r := range word {
 				if strings.ContainsRune("./-", r) {
 					whole[word[:i+1]], whole[word[i+1:]] = true, true

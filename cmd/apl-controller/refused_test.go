@@ -52,7 +52,7 @@ func TestRefusedByTheAPIServer(t *testing.T) {
 		outcome = object.Annotations["apl.io/outcome"]
 		return outcome != "" || p.submission().Collected != ""
 	})
-	for _, part := range []string{`"refused"`, `"values-refused"`, `"path": "memory"`, `"line": 2`, "the API server refuses LimitRange web"} {
+	for _, part := range []string{`"refused"`, `"values-refused"`, `"path": "memory"`, `"line": 2`, "the API server refuses the field spec.limits[0].max.memory of LimitRange"} {
 		if !strings.Contains(outcome, part) {
 			t.Errorf("the outcome lacks %s:\n%s", part, outcome)
 		}

@@ -61,7 +61,7 @@ func plainChanges() map[string]plainChange {
 	login := "apiVersion: v1\nkind: Secret\nmetadata: {name: login}\nstringData:\n  password: " + secret + "\n"
 	return map[string]plainChange{
 		"secret":   {files{"shop/login.yaml": login}, "shop/login.yaml", "5", "values-secret", "❌ Error in `shop/login.yaml:5"},
-		"replicas": {files{"shop/web.yaml": fmt.Sprintf(plainDeployment, "two")}, "shop/web.yaml", "5", "object-refused", "❌ The sync of shop will fail on the "},
+		"replicas": {files{"shop/web.yaml": fmt.Sprintf(plainDeployment, "two")}, "shop/web.yaml", "5", "object-refused", `❌ The sync of the app "shop" will fail on the `},
 		"sound":    {change: files{"shop/web.yaml": fmt.Sprintf(plainDeployment, "2")}, heading: "✅ This change updates the Deployment shop/web"},
 		"claim":    {change: files{"shop/claim.yaml": "# It is gone.\n"}, heading: "❌ This change may delete the PersistentVolumeClaim shop/data with its data"},
 	}

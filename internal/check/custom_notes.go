@@ -23,7 +23,7 @@ func (c *Custom) Notes(source argocd.Source, loaded *chart.Chart, id app.ID, cus
 			at, _ = at.key(step.Key)
 		}
 		if !described || source.HelmOptions().SkipSchemaValidation {
-			list.addKey(path, "no schema checked the value", "compare it with the chart's values.yaml")
+			list.addKey(path, "this value was not validated, because no schema covers it", "compare it with the chart's values.yaml")
 		}
 	}
 	list.close("values that no schema checked")

@@ -59,7 +59,7 @@ func (l *documentReader) dryRun(ctx context.Context, item stream.Item) (unchecke
 			continue
 		}
 		if p.Type == dryrun.Dropped && !builtIn {
-			l.fault(ruleUnknownField, finding.Info, at, "the CRD in this repo has no field "+l.safePath(p.At), p.Next)
+			l.fault(ruleUnknownField, finding.Info, at, l.safePath(p.At)+" is not a field of this kind, according to its CRD in this repo", p.Next)
 			continue
 		}
 		l.fault(ruleInvalid, finding.Error, at, "invalid resource: "+p.Message, p.Next)

@@ -72,7 +72,7 @@ func (r *run) flagConflicts(apps *settings.Apps) (out []finding.Finding) {
 				file, line, column := apps.Position(name, flag)
 				out = append(out, finding.Finding{Rule: RuleApps, Severity: finding.Warning, File: file, Line: line, Column: column,
 					Path: "apps." + at.String(), Message: fmt.Sprintf("%v here, but %s", value, conflict),
-					Next: "set the same value in both files; while they differ, the app is treated as enabled"})
+					Next: "set the same value in both places; until you do, the app counts as enabled"})
 			}
 		}
 	}

@@ -89,7 +89,7 @@ func (c *valueCheck) read(file string, there bool) *values.Document {
 	} else if inputs.Release != "" {
 		c.add(RuleEdited, finding.Warning, finding.Finding{File: file, Line: 1, Column: 1,
 			Message: "this file is a copy of values.managed.yaml, so it overrides every value and blocks the platform's updates",
-			Next:    "keep only your overrides, and remove the comment at the top of the file"})
+			Next:    "keep only your overrides, and remove the header comment that was copied from the managed file"})
 	}
 	return c.text(file, text)
 }

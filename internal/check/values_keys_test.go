@@ -74,7 +74,7 @@ func TestShadowed(t *testing.T) {
 		return finding.Finding{Rule: check.RuleShadowed, Severity: finding.Info, App: "shop/web", File: customFile, Line: line, Column: column, Path: path, Message: message, Next: finding.Prose(next)}
 	}
 	at := func(line int) string {
-		return fmt.Sprintf(" the value that the platform sets (values.managed.yaml:%d)", headLines+line)
+		return fmt.Sprintf(" the value that the platform sets at values.managed.yaml:%d", headLines+line)
 	}
 	for name, tc := range map[string]struct {
 		reason, managed, custom string

@@ -35,7 +35,7 @@ func (in *planInput) findValuesRepo(apps []*argocd.Application, request Reconcil
 	case argocd.CheckRepoURL(root.URL) != nil || argocd.CheckRevision(root.Revision) != nil:
 		warn("which is not a valid git URL and revision", "correct the root app's source")
 	case argocd.RedactURL(root.URL) != root.URL:
-		warn("and that URL has credentials", "move them to a repository Secret of Argo CD")
+		warn("and that URL has credentials", "move the credentials to an Argo CD repository Secret")
 	default:
 		in.ValuesRepo = root
 	}

@@ -124,7 +124,7 @@ func (r Request) versionNotes() []string {
 		tools = append(tools, "Kustomize "+later.argoCD.Kustomize())
 	}
 	if tools != nil {
-		notes = append(notes, fmt.Sprintf("The change moves Argo CD from %s to %s. All apps are compared as %s will render them.",
+		notes = append(notes, fmt.Sprintf("The change moves Argo CD from %s to %s. To show the effect, all apps are also rendered with %s.",
 			r.argoCD, later.argoCD, strings.Join(tools, " and ")))
 	}
 	later.Cluster.ArgoCD = later.argoCD.String()

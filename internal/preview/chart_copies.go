@@ -131,9 +131,9 @@ func describeStaleCopy(file string, dependency any, subcharts []chart.Part) stri
 	if len(held) == 0 {
 		return ""
 	}
-	message := fmt.Sprintf("%s %s is not deployed: %s asks for it, but charts/ holds %s", name, wanted, file, strings.Join(held, " and "))
+	message := fmt.Sprintf("%s asks for version %s of the chart %q, but Helm deploys the copy in charts/, which is %s", file, wanted, name, strings.Join(held, " and "))
 	if alias := kubefields.NestedString(fields, "alias"); alias != "" && path.Ext(file) != ".lock" {
-		message += ", so Helm ignores the alias " + alias + " and its values"
+		message += ". Helm then ignores the alias " + phrase.Quote(alias) + " and its values"
 	}
 	return phrase.Printable(message)
 }

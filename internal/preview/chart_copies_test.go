@@ -18,16 +18,16 @@ func TestChartCopies(t *testing.T) {
 	runEditCases(t, common, map[string]editCase{
 		"a new version": {
 			file: file, edits: raise,
-			want: []string{"warning web web/Chart.yaml:5 db 1.2.0 is not deployed: Chart.yaml asks for it, but charts/ holds 1.0.0"},
+			want: []string{`warning web web/Chart.yaml:5 Chart.yaml asks for version 1.2.0 of the chart "db", but Helm deploys the copy in charts/, which is 1.0.0`},
 		},
 		"an alias": {
 			base: files{file: wrapper("alias: store, version: 1.0.0")}, file: file, edits: raise,
-			want: []string{"warning web web/Chart.yaml:5 db 1.2.0 is not deployed: Chart.yaml asks for it, but charts/ holds 1.0.0, " +
-				"so Helm ignores the alias store and its values"},
+			want: []string{`warning web web/Chart.yaml:5 Chart.yaml asks for version 1.2.0 of the chart "db", but Helm deploys the copy in charts/, which is 1.0.0. ` +
+				`Helm then ignores the alias "store" and its values`},
 		},
 		"a new lock": {
 			base: files{file: wrapper("version: 1.x"), "web/Chart.lock": "dependencies: [{name: db, version: 1.0.0}]\n"}, file: "web/Chart.lock", edits: raise,
-			want: []string{"warning web web/Chart.lock:1 db 1.2.0 is not deployed: Chart.lock asks for it, but charts/ holds 1.0.0"},
+			want: []string{`warning web web/Chart.lock:1 Chart.lock asks for version 1.2.0 of the chart "db", but Helm deploys the copy in charts/, which is 1.0.0`},
 		},
 		"a range that the copy is in": {file: file, edits: []string{"1.0.0", "1.x"}},
 		"the base has it too":         {base: files{file: wrapper("version: 1.2.0")}, file: file, edits: []string{"0.1.0", "0.2.0"}},

@@ -25,7 +25,7 @@ func unreadCluster(apps *graph.Graph, comparisons []*rendered.Comparison) string
 		before := clusterObjects(c.Before.Texts)
 		after := clusterObjects(c.After.Texts)
 		if hasUnread(apps, apps.Base, before, after) || hasUnread(apps, apps.Work, after, before) {
-			return "the change edits a generated or encrypted cluster Secret in the app " + strconv.Quote(c.Pair.Name())
+			return "a cluster Secret of the app " + strconv.Quote(c.Pair.Name()) + " changes, but cannot be read because it is generated or encrypted"
 		}
 	}
 	return ""

@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/schema"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
@@ -144,7 +145,7 @@ func (c *description) describeObjects(synced syncrisk.Assessment) {
 	}
 	for _, e := range synced.Edits {
 		if e.Change != manifest.Removed {
-			c.noteAnswer(e.ID.Kind+" "+c.mask.ID(e.ID).Name, e.Answer, e.Before.Tree, e.After.Tree)
+			c.noteAnswer(phrase.Named(e.ID.Kind, c.mask.ID(e.ID).Name), e.Answer, e.Before.Tree, e.After.Tree)
 		}
 	}
 }
@@ -212,7 +213,7 @@ func (c *description) explain(ctx context.Context) {
 	case graph.IsSkipped(before):
 		c.leaveOut(before, result.NotCompared)
 	case before != nil:
-		c.leaveOut(fmt.Errorf("the app did not render before the change: %w", before), result.Changed)
+		c.leaveOut(fmt.Errorf("the app was broken before this change, so there is nothing to compare with: %w", before), result.Changed)
 	}
 	if c.Result == result.Removed && before != nil {
 		c.Risks = rendered.UnknownLoss(ctx, c.Comparison)

@@ -51,7 +51,7 @@ func (c *description) noteUnapplied() {
 	c.Findings = append(c.Findings, finding.Finding{
 		Rule: syncrisk.RuleUnapplied, Severity: finding.Info, App: c.Name, File: root.After.File, Line: root.After.Line,
 		Message: "no parent app syncs the changed Application, so you may have to apply it by hand",
-		Next:    "run " + finding.Command("kubectl apply -f", root.After.File) + ", or pass -f with the Application that applies it",
+		Next:    "run " + finding.Command("kubectl apply -f", root.After.File) + ", or pass its parent Application to this command with -f",
 	})
 }
 

@@ -53,9 +53,12 @@ func (c *description) stateDoubt() {
 	for _, o := range c.Objects {
 		addTo(o.Risks)
 	}
+	c.MayNotExist = true
+	const remark = " (git does not show whether this app is deployed)"
 	for i, f := range c.Findings {
 		if f.Severity == finding.Error {
-			c.Findings[i].Message += result.IfDeployedSuffix
+			c.Findings[i].Message += remark
+			c.Findings[i].Remark += remark
 		}
 	}
 }

@@ -70,7 +70,7 @@ func unrendered(found *assume.Map, p *graph.Pair, shown witnesses, detector *sec
 		entry.Cause = result.CauseUnavailable
 		entry.IsUnavailable = true
 		url = argocd.RedactURL(url)
-		cause := errors.New("the app's files changed here, but its repoURL " + url + " is not a remote of this clone")
+		cause := errors.New("the app deploys from " + url + ", which is not a remote of this clone but may be the same repository")
 		entry.SetReason(finding.WithNext(cause, finding.Advicef("pass --repo-map %s=. if that URL is this repo", url)))
 		return entry, true
 	}

@@ -27,9 +27,12 @@ func (c *description) place(f *finding.Finding, layers []rendered.Layer, at valu
 
 // failureIn returns the finding for an error of one side. It has a file only if the error names one of that side.
 func (c *description) failureIn(side *source.Side, err error) finding.Finding {
-	f := finding.Finding{Rule: result.RuleFailed, Severity: finding.Error, App: c.Name, Message: c.mask.Hide(err.Error())}
+	cause, next := finding.Split(err)
+	f := finding.Finding{Rule: result.RuleFailed, Severity: finding.Error, App: c.Name, Message: c.mask.Hide(cause), Next: next.Map(c.mask.Hide)}
 	if at, ok := errors.AsType[*values.Error](err); ok && changeset.Has(side.Tree, at.Name) {
-		f.File, f.Line, f.Column, f.Message = at.Name, at.Line, at.Column, at.Message
+		f.File, f.Line, f.Column = at.Name, at.Line, at.Column
+		f.Message = at.Cause()
+		f.Next = finding.Prose(at.Hint)
 	}
 	return f
 }

@@ -30,7 +30,7 @@ func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[s
 		case apps.Work.Tree.Escapes(name) && !apps.Base.Tree.Escapes(name):
 			entries = append(entries, escapingLink(name))
 		case failedGuesses[name] != nil:
-			entry := unowned(name, fmt.Sprintf("%s. Without an Application, %v", noReader, failedGuesses[name]))
+			entry := unowned(name, fmt.Sprintf("%s. Note that %v", noReader, failedGuesses[name]))
 			if broken, isBroken := errors.AsType[assume.BrokenGuessError](failedGuesses[name]); isBroken {
 				entry.Rendering = result.FailsAlike
 				entry.Unproven = []string{name}
@@ -118,6 +118,6 @@ func unowned(name, reason string) result.App {
 
 func escapingLink(name string) result.App {
 	f := finding.Finding{Rule: result.RuleFailed, Severity: finding.Error, App: name, File: name,
-		Message: "the symbolic link points outside the repo, so Argo CD renders no app from this repo", Next: "remove the link"}
+		Message: "a symbolic link points outside the repo, which keeps Argo CD from rendering any app of this repo", Next: "remove the link"}
 	return result.App{Name: name, File: name, Result: result.Failed, Findings: []finding.Finding{f}}
 }

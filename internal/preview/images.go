@@ -64,7 +64,7 @@ func (u imageUse) missing() finding.Finding {
 	id := u.app.mask.ID(u.Object.ID)
 	return finding.Finding{
 		Rule: ruleImageMissing, Severity: finding.Warning, App: u.app.Name,
-		Message: fmt.Sprintf("%s %s: the registry does not have %s", id.Kind, id.Name, u.shown()),
+		Message: fmt.Sprintf("%s uses the image %s, which its registry does not have", phrase.Named(id.Kind, id.Name), u.shown()),
 		Next:    "correct the tag or the digest, or publish the image first",
 	}
 }

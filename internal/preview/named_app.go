@@ -123,7 +123,7 @@ func (a *Apps) OneAtRevision(ctx context.Context, text string) (NamedApp, error)
 	}
 	app, exists, err := today.At(ctx, commit)
 	if err == nil && !exists {
-		err = finding.Errorf("the commit %.10s has no app %s; list its commits with %s", commit, name, finding.Command("kubectl apl history", name))
+		err = finding.Errorf("the app %q does not exist at commit %.10s; list the app's commits with %s", name, commit, finding.Command("kubectl apl history", name))
 	}
 	return app, err
 }

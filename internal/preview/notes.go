@@ -1,14 +1,12 @@
 package preview
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
-	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // branchNotes returns the sentences about apps that the change does not reach as a reader would expect.
@@ -50,19 +48,19 @@ func branchNotes(apps *graph.Graph, pairs []*graph.Pair, descriptions []*descrip
 		if len(names) == 1 {
 			text = ofOne
 		}
-		notes = append(notes, fmt.Sprintf("%s (%s) %s.", finding.Count(len(names), "app"), phrase.List(names, few), text))
+		notes = append(notes, "The "+phrase.AllNamed("app", names, few)+" "+text+".")
 	}
 	for _, branch := range slices.Sorted(maps.Keys(elsewhere)) {
-		cause := " the branch " + branch + ", so this change does not reach "
+		cause := " the branch " + phrase.Quote(branch) + ", so this change does not reach "
 		note(elsewhere[branch], "tracks"+cause+"it yet", "track"+cause+"them yet")
 	}
 	for _, branch := range slices.Sorted(maps.Keys(assumed)) {
-		when := " this change once it is on the branch " + branch
+		when := " this change once it is on the branch " + phrase.Quote(branch)
 		note(assumed[branch], "gets"+when, "get"+when)
 	}
 	if frozen != nil {
-		const cause = " spec, because the applicationsSync policy of the ApplicationSet prevents updates"
-		note(frozen, "keeps its"+cause, "keep their"+cause)
+		const cause = " not updated, because the applicationsSync policy of the ApplicationSet prevents updates"
+		note(frozen, "is"+cause, "are"+cause)
 	}
 	return notes
 }

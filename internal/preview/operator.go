@@ -126,7 +126,7 @@ func unknownRelease(d settingschange.Deletion) result.App {
 		Name: d.ID.String(), Application: d.ID.Name(), File: d.File, Line: d.Line, Result: result.Removed, Cause: result.CauseOperator,
 		Risks: []syncrisk.Risk{{Kind: syncrisk.DataLoss, Detail: "everything it deployed (these objects are not in git)", Condition: d.Condition}},
 	}
-	entry.SetReason(finding.WithNext(errors.New("the objects of these releases are not in git"), "pass --helmfile with a clone of apl-core"))
+	entry.SetReason(finding.WithNext(errors.New("helmfile renders these apps, so their objects are not in git"), "pass --helmfile with a clone of apl-core"))
 	return entry
 }
 

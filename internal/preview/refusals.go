@@ -5,6 +5,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
@@ -25,7 +26,7 @@ func (c *description) describeDeclaration() {
 	for _, r := range syncrisk.RefusalRisks(answer) {
 		c.Risks = append(c.Risks, secrets.MaskRisk(r, c.mask.For(p.After.Tree)))
 	}
-	c.noteAnswer(fmt.Sprint(p.After.Tree["kind"], " ", p.After.Name), answer, p.After.Tree)
+	c.noteAnswer(phrase.Named(fmt.Sprint(p.After.Tree["kind"]), p.After.Name), answer, p.After.Tree)
 }
 
 // describeRelations adds the risks of the Application itself, the notes about its objects, and why some were not judged.
@@ -46,6 +47,7 @@ func (c *description) describeRelations(synced syncrisk.Assessment) {
 		f := note.Finding
 		f.App = c.Name
 		f.Path = found.PathText(note.At)
+		f.NamesObject = true
 		f.Message = found.Hide(f.Message)
 		f.Next = f.Next.Map(found.Hide)
 		c.subjects[len(c.Findings)] = Subject{Object: note.Tree, Field: note.At}
@@ -65,12 +67,14 @@ func (c *description) noteAnswer(subject string, answer dryrun.Answer, trees ...
 	note := func(f finding.Finding, p dryrun.Problem) {
 		f.App = c.Name
 		f.Path = found.PathText(p.At)
+		f.NamesObject = true
 		f.Message = found.Hide(f.Message)
 		c.subjects[len(c.Findings)] = Subject{Object: trees[len(trees)-1], Field: p.At}
 		c.Findings = append(c.Findings, f)
 	}
 	for _, p := range answer.Dropped[:min(len(answer.Dropped), syncrisk.MaxReasons)] {
-		note(finding.Finding{Rule: dryrun.RuleDropped, Severity: finding.Warning, Message: subject + ": " + dryrun.DropsField, Next: p.Next.Map(found.Hide)}, p)
+		message := subject + " has the unknown field " + found.PathText(p.At) + ", which the API server drops"
+		note(finding.Finding{Rule: dryrun.RuleDropped, Severity: finding.Warning, Message: message, Next: p.Next.Map(found.Hide)}, p)
 	}
 	for _, p := range answer.Suspect[:min(len(answer.Suspect), syncrisk.MaxReasons)] {
 		f := finding.Finding{Severity: finding.Warning, Message: subject + ": " + p.Message, Next: p.Next}
@@ -82,11 +86,11 @@ func (c *description) noteAnswer(subject string, answer dryrun.Answer, trees ...
 	}
 	if len(answer.Inherited) > 0 {
 		p := answer.Inherited[0]
-		where := ""
+		message := "the " + subject + " was already invalid before your change, and cannot sync"
 		if len(p.At) > 0 {
-			where = " at " + found.PathText(p.At)
+			message += " because of its field " + found.PathText(p.At)
 		}
-		message := "the " + subject + " cannot sync, because it was already invalid" + where + " before your change: " + p.Message
+		message += ": " + p.Message
 		note(finding.Finding{Rule: dryrun.RuleRefused, Severity: finding.Info, Message: message}, p)
 	}
 }

@@ -2,7 +2,6 @@ package preview
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -87,7 +86,7 @@ func describeUnmatched(entry render.UnmatchedEntry) (message, next string) {
 		if len(entry.Images) > 0 {
 			next += ", or use an image name that the bases produce: " + phrase.List(entry.Images, few)
 		}
-		return fmt.Sprintf("the images entry %s matches no container", entry.Image), next
+		return phrase.Named("the entry", entry.Image) + " in the kustomization's images list matches no container", next
 	}
 	t := entry.Target
 	var fields []string

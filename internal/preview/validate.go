@@ -156,9 +156,9 @@ func isOfAssumedParent(p *graph.Pair) bool { return p.IsOnDemand() && p.Owner !=
 // asUnchecked returns the entry of an app that fails to render as that of an app which was not checked. The real Application of its
 // parent may give it the value that it lacks.
 func asUnchecked(a result.App) result.App {
-	cause := "the app does not render with the values that its parent chart is assumed to pass"
+	cause := "the app fails, possibly only because the values of its parent chart are guessed"
 	if i := slices.IndexFunc(a.Findings, func(f finding.Finding) bool { return f.Rule == result.RuleFailed }); i >= 0 {
-		cause += ": " + a.Findings[i].Message
+		cause += ": " + a.Findings[i].WithRemark("").Message
 	}
 	a.SetReason(finding.WithNext(errors.New(cause), "pass the Application of the parent chart with -f"))
 	a.Findings = nil
@@ -315,7 +315,7 @@ func (c *description) findingsWithSubjects(ctx context.Context, a result.App) (f
 			if paths := plain.Risks[j].Paths; len(paths) > 0 {
 				subject.Field = paths[0]
 			}
-			add(subject, findingsOf(o.Kind+" "+o.Name, r)...)
+			add(subject, findingsOf(phrase.Named(o.Kind, o.Name), r)...)
 		}
 	}
 	return found
@@ -333,7 +333,7 @@ func notChecked(a result.App, mayLackCharts bool) finding.Finding {
 
 // findingsOf returns the finding for a risk of a new object, or none if the risk is only that of a change.
 func findingsOf(subject string, r syncrisk.Risk) []finding.Finding {
-	f := finding.Finding{Rule: ruleAtRisk, Severity: finding.Warning, Next: r.Next}
+	f := finding.Finding{Rule: ruleAtRisk, Severity: finding.Warning, Next: r.Next, NamesObject: true}
 	f.Message = phrase.Join(": ", subject, r.Detail, r.Reason)
 	if r.Condition != "" {
 		f.Message += " (" + r.Condition + ")"

@@ -10,9 +10,11 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmtemplate"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // helmChoice gives a chart the Helm of the loader. If that is only assumed, a chart that Helm 3 alone renders gets Helm 3. It is safe
@@ -65,7 +67,7 @@ func (c *helmChoice) loadDefault() (*Release, error) {
 		_, errHelm3 := c.renderedByHelm3(release)
 		c.needsHelm4 = errors.Is(errHelm3, helmengine.ErrNeedsHelm4)
 		if c.needsHelm4 {
-			c.source.warnOfHelm4("chart " + release.Chart.Title() + " needs Helm 4")
+			c.source.warnOfHelm4(phrase.Named("the chart", release.Chart.Title()) + " needs Helm 4")
 		}
 	}
 	return release, err
@@ -101,7 +103,7 @@ func (c *helmChoice) tryHelm3(helm4 *Release) {
 			return
 		}
 	}
-	c.source.warnings.add("chart " + helm3.Chart.Title() + " needs Helm 3; that fails in " + argoversion.HelmVersion4.Versions())
+	c.source.warnings.add(phrase.Named("the chart", helm3.Chart.Title()) + " needs Helm 3, so it fails in " + argoversion.HelmVersion4.Versions())
 	c.helm3.Store(helm3)
 }
 
@@ -123,7 +125,7 @@ func (c *helmChoice) renderedByHelm3(helm4 *Release) (*Release, error) {
 }
 
 func (s *loading) warnOfHelm4(cause string) {
-	s.warnings.add(cause + "; that works only in " + argoversion.HelmVersion4.Versions())
+	s.warnings.add(cause + ", which works only in " + argoversion.HelmVersion4.Versions())
 }
 
 func (s *loading) asksForHelm4() bool { return s.options.Helm != nil && s.options.Helm.Version == "v4" }
@@ -167,7 +169,8 @@ func (s *loading) checkExternalSchemas(release *Release) error {
 	if s.Tool == ToolKustomize { // It has no such option.
 		next = helmtemplate.InlineSchemaAdvice
 	}
-	return fmt.Errorf("the chart %s %w: %s in %s; %s", release.Chart.Title(), chart.ErrRender, cause, argoversion.RefusesExternalSchemas.Versions(), next)
+	failure := fmt.Errorf("the chart %q %w: %s in %s", release.Chart.Title(), chart.ErrRender, cause, argoversion.RefusesExternalSchemas.Versions())
+	return finding.WithNext(failure, finding.Prose(next))
 }
 
 // checkDurations returns an error if a template needs a function that the Helm 4 of this Argo CD does not have yet.

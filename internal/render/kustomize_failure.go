@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -59,16 +60,17 @@ func (k *kustomizeSource) firstMistake(message string) *values.Error {
 	if len(causes) == 0 || !mayBeDuplicate { // A patch can have a key twice.
 		return nil
 	}
-	causes[0].Message += ", which Kustomize refuses; keep only one of them"
-	return causes[0]
+	causes[0].Message += ", which Kustomize refuses"
+	return causes[0].WithHint("keep only one of them")
 }
 
 // replicasNamed returns an error for each entry of replicas that has a name.
 func (k *kustomizeSource) replicasNamed(name string) (causes []*values.Error) {
 	for _, folder := range k.folders {
 		if line := folder.lineOfEntry("replicas", name); line > 0 {
-			message := fmt.Sprintf("the replicas entry %s matches no workload, so kustomize build fails; correct its name, or remove it", name)
-			causes = append(causes, &values.Error{Name: folder.file.Name, Line: line, Message: message})
+			message := phrase.Named("the entry", name) + " in the replicas list matches no workload, so kustomize build fails"
+			cause := &values.Error{Name: folder.file.Name, Line: line, Message: message}
+			causes = append(causes, cause.WithHint("correct its name, or remove it"))
 		}
 	}
 	return causes
@@ -84,8 +86,9 @@ func (k *kustomizeSource) patchesOf(kind, name string) (causes []*values.Error) 
 		for doc := range text.Documents() {
 			object, _ := doc.Decode() // A patch that does not parse names nothing.
 			if object["kind"] == kind && kubefields.NestedString(object, "metadata", "name") == name {
-				message := fmt.Sprintf("the patch of %s %s matches no object, so kustomize build fails; %s", kind, name, next)
-				causes = append(causes, &values.Error{Name: text.Name, Line: text.inFile(doc.First()), Message: message})
+				message := "the patch of " + phrase.Named(kind, name) + " matches no object, so kustomize build fails"
+				cause := &values.Error{Name: text.Name, Line: text.inFile(doc.First()), Message: message}
+				causes = append(causes, cause.WithHint(next))
 			}
 		}
 	}

@@ -53,7 +53,7 @@ func TestKustomize(t *testing.T) {
 		"an unknown field":   {"resource: []", nil, fails + `:1: the kustomization has the unknown field "resource"`},
 		"a cycle":            {"resources: [../base]", files{"base/kustomization.yaml": "resources: [../web]"}, fails + ": the kustomization includes itself"},
 		"an object twice":    {"resources: [a.yaml, ../base]", nil, fails + ": kustomize build fails: may not add resource with an already registered id: ConfigMap"},
-		"a stray patch":      {"patches: [{patch: '" + patch + "'}]", nil, fails + ": the patch of ConfigMap a matches no object"},
+		"a stray patch":      {"patches: [{patch: '" + patch + "'}]", nil, fails + `: the patch of ConfigMap "a" matches no object`},
 	} {
 		t.Run(name, func(t *testing.T) { check(t, kustomized("", c.fields, c.files), c.want) })
 	}

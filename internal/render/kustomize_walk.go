@@ -121,7 +121,7 @@ func (w *kustomizeWalk) need(option string, from *kustomization, entry string) {
 	case w.flags.From == "":
 		w.BuildOptions = append(w.BuildOptions, option)
 	default:
-		w.refuseEntry(from, entry, fmt.Sprintf("needs the build option %s, which %s does not have", option, w.flags.From))
+		w.refuseEntry(from, entry, fmt.Sprintf("can only be loaded with the build option %s, which is missing from %s", option, w.flags.From))
 	}
 }
 

@@ -127,7 +127,7 @@ func (s *loading) tool() (string, error) {
 	slices.Sort(named)
 	switch {
 	case len(named) > 1:
-		return "", finding.WithNext(fmt.Errorf("%s has options for %s", s.At, strings.Join(named, " and ")), "Argo CD allows only one tool per source")
+		return "", finding.WithNext(fmt.Errorf("%s has options for %s, but Argo CD allows only one tool per source", s.At, strings.Join(named, " and ")), "keep the options of one tool")
 	case len(named) == 1:
 		return named[0], nil
 	case s.Chart != "", s.checkout.Files == nil:

@@ -147,7 +147,7 @@ func (f File) mistakesOfDocuments() (invalid []*values.Error, duplicates []Dupli
 			}
 			first, _ := doc.InFile(warning.FirstLine, 0)
 			line, column := doc.InFile(warning.Line, warning.Column)
-			message := fmt.Sprintf("duplicate key on lines %d and %d", first, line)
+			message := values.DuplicateKey(first, line)
 			duplicates = append(duplicates, Duplicate{&values.Error{Name: f.Name, Line: line, Column: column, Message: message}, warning.LosesValue})
 		}
 	}

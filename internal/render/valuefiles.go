@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // readValueFiles returns the value files in order.
@@ -146,7 +147,7 @@ func (s *loading) refer(ctx context.Context, ref string) (Checkout, error) {
 func (s *loading) addReferred(referred argocd.Source) error {
 	for _, earlier := range s.referred {
 		if earlier.SameRepo(referred) && earlier.TargetRevision != referred.TargetRevision {
-			return fmt.Errorf("%s reads files from two revisions of one repo, which Argo CD refuses; give %s and %s the same targetRevision",
+			return fmt.Errorf("the value files of %s come from one repo at two revisions, which Argo CD refuses; give %s and %s the same targetRevision",
 				s.At, earlier.At, referred.At)
 		}
 	}
@@ -164,8 +165,8 @@ func (s *loading) checkSameCommit(referred argocd.Source) error {
 	case !isKnown:
 		return Unsupported("%s and %s name two revisions of one repo, which Argo CD refuses unless they are the same commit", s.At, referred.At)
 	case !isSame:
-		return fmt.Errorf("%s and %s name different commits of one repo, which Argo CD refuses; give both the same targetRevision",
-			withRevision(s.Source.Source), withRevision(referred))
+		cause := fmt.Errorf("%s and %s name different commits of one repo, which Argo CD refuses", withRevision(s.Source.Source), withRevision(referred))
+		return finding.WithNext(cause, "give both the same targetRevision")
 	}
 	return nil
 }

@@ -2,7 +2,6 @@ package report
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -23,6 +22,7 @@ type cause struct {
 	Severity string
 	Rule     string
 	Apps     string
+	Subject  string // Apps for use in a sentence, as in `the app "shop"`
 	Message  string
 	Path     string // the path that all findings share, if Message leaves it to the places
 	Places   []place
@@ -67,9 +67,13 @@ func appsOf(findings []finding.Finding) []string {
 func newCause(same []finding.Finding, limit int) cause {
 	first, apps := same[0], appsOf(same)
 	c := cause{Severity: string(first.Severity), Rule: first.Rule, Apps: phrase.List(apps, limit), Message: first.Message}
+	if len(apps) > 0 {
+		c.Subject = "the " + phrase.AllNamed("app", apps, limit)
+	}
 	isOutsideApps := func(f finding.Finding) bool { return f.App == "" && f.File != "" }
 	if len(apps) > 0 && slices.ContainsFunc(same, isOutsideApps) {
 		c.Apps += ", and other files"
+		c.Subject += ", and other files"
 	}
 	if first.Severity == finding.Info {
 		c.Severity = "note"
@@ -82,7 +86,7 @@ func newCause(same []finding.Finding, limit int) cause {
 	sharedPath := phrase.Cut(oneLine(first.Path), maxCode)
 	switch {
 	case manyPaths, !addsTo(c.Message, first.Path):
-	case StartsWithObject(c.Message), strings.Contains(sharedPath, ":"):
+	case first.NamesObject, strings.Contains(sharedPath, ":"):
 		c.Path = sharedPath
 	default:
 		c.Message = sharedPath + ": " + c.Message
@@ -110,13 +114,6 @@ func newCause(same []finding.Finding, limit int) cause {
 	c.Fixes = Distinct(same[:min(len(same), limit)], func(f finding.Finding) finding.Advice { return f.Next })
 	return c
 }
-
-// objectPrefix matches the start of a message such as "Deployment web: the API server drops an unknown field".
-var objectPrefix = regexp.MustCompile(`^[A-Z]\w+ \S+: `)
-
-// StartsWithObject reports whether a message begins with the kind and the name of an object. The path of such a finding is a field of
-// that object, so it would be misread before the message.
-func StartsWithObject(message string) bool { return objectPrefix.MatchString(message) }
 
 // addsTo reports whether a path tells the reader of a message anything. The root does not, and neither does a path that the message names.
 func addsTo(message, path string) bool {

@@ -13,7 +13,6 @@ func TestWhereThePathOfAFindingIsShown(t *testing.T) {
 		wantMessage, wantAtPlace string
 	}{
 		"before the message":               {"replicas", "must be <= 5", "replicas: must be <= 5", ""},
-		"after the place, for an object":   {"spec.a", "Deployment web: unknown field", "Deployment web: unknown field", "spec.a"},
 		"after the place, if with a colon": {"Secret/web/db:data.a", "password hash", "password hash", "Secret/web/db:data.a"},
 		"nowhere, if the message has it":   {"db.size", "the chart does not read db.size; remove it", "the chart does not read db.size; remove it", ""},
 		"a word that the message also has": {"chart", "the chart is unknown", "chart: the chart is unknown", ""},
@@ -38,5 +37,13 @@ func TestAPlaceThatAppsShareIsListedOnce(t *testing.T) {
 	}
 	if want := []string{"chart/templates/web.yaml:3", "chart/templates/web.yaml:7"}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestPathOfAFindingAboutAnObjectIsShownAtItsPlace(t *testing.T) {
+	const message = `Deployment "web": unknown field`
+	got := newCause([]finding.Finding{{File: "a.yaml", Line: 1, Path: "spec.a", Message: message, NamesObject: true}}, Few)
+	if got.Message != message || got.Places[0].What != "spec.a" {
+		t.Errorf("got %q and %q", got.Message, got.Places[0].What)
 	}
 }

@@ -179,7 +179,7 @@ func (t *Text) findings(r *Report, g Group) {
 // brief prints a short form of a cause, such as "note: MESSAGE (in APPS)". If that is too long for one line, the rule's
 // meaning replaces the message.
 func (t *Text) brief(c cause) {
-	subject := c.Apps
+	subject := c.Subject
 	if len(c.Places) == 1 {
 		subject = cmp.Or(subject, c.Places[0].Where)
 	}
@@ -201,14 +201,14 @@ func (t *Text) brief(c cause) {
 	t.headline(c, text)
 }
 
-// locationSuffix returns words such as " (in shop at spec.replicas)". It leaves out a part that is empty.
+// locationSuffix returns words such as ` (at spec.replicas in the app "shop")`. It leaves out a part that is empty.
 func locationSuffix(subject, path string) string {
 	var parts []string
-	if subject != "" {
-		parts = append(parts, "in "+subject)
-	}
 	if path != "" {
 		parts = append(parts, "at "+path)
+	}
+	if subject != "" {
+		parts = append(parts, "in "+subject)
 	}
 	if parts == nil {
 		return ""

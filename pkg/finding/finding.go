@@ -44,9 +44,11 @@ type Finding struct {
 	Identity [sha256.Size]byte `json:"-"`
 	// OtherFile is the file that File conflicts with, as when both define one object, or "".
 	OtherFile string `json:"-"`
+	// NamesObject is true if Message is about a rendered object that it names. Path would then be misread before the message.
+	NamesObject bool `json:"-"`
 	// Lost names the object whose data a change deletes, as --accept-data-loss takes it. It is "" for any other finding.
 	Lost string `json:"-"`
-	// Remark is the end of Message that compares the finding with the base of a change, or "". See WithRemark.
+	// Remark is the end of Message that says when the finding applies, such as before a change too, or "". See WithRemark.
 	Remark string `json:"-"`
 	// Secret is zero unless the finding is about a secret.
 	Secret Secret `json:"-"`

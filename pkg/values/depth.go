@@ -30,7 +30,7 @@ func checkDepth(name, text string, tree map[string]any, limit int) error {
 		doc.root = document.Content[0]
 	}
 	line, column := doc.Position(path)
-	return errorAt(name, line, column, "%s", tooDeep(limit)).withHint(flatten)
+	return errorAt(name, line, column, "%s", tooDeep(limit)).WithHint(flatten)
 }
 
 // pathBeyond returns the path of the first map or list, in sorted order, that exceeds the given nesting depth.

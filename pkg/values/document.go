@@ -184,7 +184,7 @@ func normalise(name string, text []byte) (string, error) {
 	}
 	clean := strings.TrimPrefix(string(text), "\ufeff")
 	if strings.HasPrefix(clean, "\ufeff") {
-		return "", errorAt(name, 1, 1, "two byte order marks at the start").withHint("remove them")
+		return "", errorAt(name, 1, 1, "two byte order marks at the start").WithHint("remove them")
 	}
 	if strings.Count(clean, "\r") == strings.Count(clean, "\r\n") { // convert only if there is no lone CR
 		clean = strings.ReplaceAll(clean, "\r\n", "\n")
@@ -207,7 +207,7 @@ func encodingError(name, text string, err error) *Error {
 		text = text[size:]
 	}
 	cause, next := finding.Split(err)
-	return errorAt(name, line, column, "%s", cause).withHint(next.String())
+	return errorAt(name, line, column, "%s", cause).WithHint(next.String())
 }
 
 // otherBreaks are the line breaks of YAML 1.1 other than LF. Parsers count them, so their line numbers do not match a

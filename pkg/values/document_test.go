@@ -61,7 +61,7 @@ func TestDecodeObject(t *testing.T) {
 		"JSON":    {"JSON is YAML", `{"a": [true]}`, map[string]any{"a": []any{true}}, ""},
 		"Empty":   {"a document without content is nil", "# x\n", nil, ""},
 		"List":    {"a list is no object", "- a\n", nil, "o:1:1: the YAML is not a map"},
-		"Broken":  {"errors have a place", "a: 1\nb: [\n", nil, "o:2:1: did not find expected node content"},
+		"Broken":  {"errors have a place", "a: 1\nb: [\n", nil, "o:2:1: invalid YAML (did not find expected node content)"},
 		"UTF8":    {"text is UTF-8", "a: \xff\n", nil, "o:1:4: the text is not UTF-8; save it as UTF-8"},
 		"Aliases": {"aliases are bounded", hugeWithAliases(), nil, "o: the YAML is larger than 64 MiB with aliases expanded"},
 	}
@@ -94,7 +94,7 @@ func TestAliasesAreBounded(t *testing.T) {
 	}
 	cases := map[string]struct{ reason, text, want string }{
 		"BillionLaughs": {"nodes by the billion", laughs, "v: the YAML is larger than 64 MiB with aliases expanded"},
-		"FewBelow":      {"what Helm's parser refuses stays refused", laughs[:strings.Index(laughs, "a6:")] + "z: 1\n", "v:1:1: document contains excessive aliasing"},
+		"FewBelow":      {"what Helm's parser refuses stays refused", laughs[:strings.Index(laughs, "a6:")] + "z: 1\n", "v:1:1: invalid YAML (document contains excessive aliasing)"},
 		"LongText":      {"one long text a hundred thousand times", hugeWithAliases(), "v: the YAML is larger than 64 MiB with aliases expanded"},
 		"MergeKeys":     {"by merge keys too", strings.Replace(hugeWithAliases(), "b: [", "b: [{<<: *x, c: *x},", 1), "v: the YAML is larger than 64 MiB with aliases expanded"},
 	}

@@ -30,8 +30,8 @@ type Error struct {
 // Cause returns the message without its hint.
 func (e *Error) Cause() string { return strings.TrimSuffix(e.Message, "; "+e.Hint) }
 
-// withHint appends a hint to the message, unless the hint is empty.
-func (e *Error) withHint(hint string) *Error {
+// WithHint appends a hint to the message, unless the hint is empty.
+func (e *Error) WithHint(hint string) *Error {
 	if hint != "" {
 		e.Message += "; " + hint
 		e.Hint = strings.TrimPrefix(e.Hint+"; "+hint, "; ")
@@ -69,6 +69,14 @@ type Warning struct {
 	LosesValue bool
 }
 
+// DuplicateKey returns the message for a key that occurs on two lines, or twice on one line.
+func DuplicateKey(firstLine, line int) string {
+	if firstLine == line {
+		return fmt.Sprintf("duplicate key on line %d", line)
+	}
+	return fmt.Sprintf("duplicate key on lines %d and %d", firstLine, line)
+}
+
 func warningAt(line, column int, cause, effect string) Warning {
 	return Warning{Line: line, Column: column, Message: cause + "; " + effect, Cause: cause}
 }
@@ -86,7 +94,7 @@ var (
 // backquotes, maps printed in Go syntax, and alias names, since a password can begin with "*".
 func parserError(name, text string, err error, depthLimit int) *Error {
 	if at := conflictMarker.FindStringIndex(text); at != nil {
-		return errorAt(name, countLines(text[:at[0]]), 1, "unresolved merge conflict").withHint("keep one side, and remove the markers")
+		return errorAt(name, countLines(text[:at[0]]), 1, "unresolved merge conflict").WithHint("keep one side, and remove the markers")
 	}
 	message := err.Error()
 	for _, wrapping := range []string{"error converting YAML to JSON: ", "error unmarshaling JSON: ", "while decoding JSON: ", "yaml: "} {
@@ -105,6 +113,7 @@ func parserError(name, text string, err error, depthLimit int) *Error {
 		}
 	}
 	var hint string
+	isParsersWording := false
 	switch {
 	case strings.HasPrefix(message, "unsupported map key of type: %!s(<nil>)"), strings.HasPrefix(message, "unsupported map key of type: <nil>"):
 		message, hint = "null key", "Helm allows only strings, numbers and booleans as keys"
@@ -123,8 +132,10 @@ func parserError(name, text string, err error, depthLimit int) *Error {
 		message, out.Column = "a quote on this line is not closed before the document ends", suspectColumn(text, out.Line, message)
 	case misindented.MatchString(message):
 		hint = "check the indentation, and look for an unclosed quote in the lines before"
+		isParsersWording = true
 	default:
 		message = quotedValue.ReplaceAllString(message, "(a value)")
+		isParsersWording = true
 	}
 	if anchor := namedAnchor.FindStringSubmatch(message); anchor != nil {
 		out.Line, out.Column = placeOf(text, "*"+anchor[1])
@@ -132,16 +143,19 @@ func parserError(name, text string, err error, depthLimit int) *Error {
 		hint = `a string that starts with "*" needs quotes`
 	}
 	out.Message = message
+	if isParsersWording {
+		out.Message = "invalid YAML (" + message + ")"
+	}
 	if out.Line == 0 {
 		out.Line, out.Column = suspectPlace(text, message)
 	}
 	if message == noToken && strings.HasPrefix(lineOf(text, out.Line)[max(out.Column-1, 0):], "\t") {
 		out.Message, hint = "found a tab", "YAML requires spaces"
 	}
-	out = out.withHint(hint)
+	out = out.WithHint(hint)
 	for line := max(out.Line-1, 1); line <= out.Line+1; line++ { // the parser can be off by one line
 		if pasted := yamltext.Pasted(strings.Trim(lineOf(text, line), " ")); pasted != "" {
-			return out.withHint(fmt.Sprintf("on line %d %s", line, pasted))
+			return out.WithHint(fmt.Sprintf("on line %d, %s", line, pasted))
 		}
 	}
 	return out

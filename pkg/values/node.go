@@ -204,7 +204,7 @@ func (d *Document) checkMapping(n *yamlv3.Node) error {
 			if len(d.Warnings) == maxWarnings {
 				continue
 			}
-			cause := fmt.Sprintf("duplicate key on lines %d and %d", before.line+d.above, key.Line+d.above)
+			cause := DuplicateKey(before.line+d.above, key.Line+d.above)
 			warning := warningAt(key.Line, key.Column, cause, "Helm uses only the last")
 			warning.FirstLine = before.line + d.above
 			warning.LosesValue = isLostIn(before.value, n.Content[i+1])
@@ -212,7 +212,7 @@ func (d *Document) checkMapping(n *yamlv3.Node) error {
 		default:
 			const format = "duplicate key with different types on lines %d and %d"
 			err := errorAt(d.Name, key.Line, key.Column, format, before.line+d.above, key.Line+d.above)
-			return err.withHint("remove one, or Helm picks at random")
+			return err.WithHint("remove one, or Helm picks at random")
 		}
 	}
 	return nil

@@ -62,9 +62,9 @@ func (p *Parser) parseParts(name string, text []byte) (parts []*Document, err er
 				rest, ok := strings.CutPrefix(line, "---")
 				return ok && !strings.HasPrefix(strings.TrimSpace(rest+"#"), "#")
 			})
-			return nil, errorAt(name, line, 4, "Helm 4 allows only a comment after ---").withHint("move the rest to the next line")
+			return nil, errorAt(name, line, 4, "Helm 4 allows only a comment after ---").WithHint("move the rest to the next line")
 		case len(parts) == maxDocuments:
-			return nil, errorAt(name, above, 1, "more than %d YAML documents", maxDocuments).withHint("merge them")
+			return nil, errorAt(name, above, 1, "more than %d YAML documents", maxDocuments).WithHint("merge them")
 		}
 		part, err := p.parse(name, raw, above, share)
 		if at, ok := errors.AsType[*Error](err); ok && above > 0 {

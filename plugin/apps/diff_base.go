@@ -210,7 +210,7 @@ func (o *diffOptions) openSides(ctx context.Context, open opener) (*source.Repo,
 	chartsFromInputs := o.charts.Dir != "" && !o.Cmd.Flags().Changed("charts")
 	if err == nil && o.Has("base") && chartsFromInputs && !o.sameChartsInput(repo) {
 		repo.Close()
-		return nil, fmt.Errorf("for safety, inputs.charts in %s is not used when the change itself sets it; pass the folder with --charts", layout.ConfigFile)
+		return nil, fmt.Errorf("your change sets inputs.charts in %s. For safety, diff ignores that setting; pass the folder with --charts", layout.ConfigFile)
 	}
 	return repo, err
 }

@@ -41,7 +41,7 @@ func (o *diffOptions) finishPreview(previewed *result.Report, root string, failO
 	case previewed.Differs():
 		return cli.ErrFindings
 	case previewed.Incomplete():
-		return errors.New("the preview is incomplete: it found no difference, but it had to skip some apps or guess their settings")
+		return errors.New("the preview is incomplete, because it had to skip some apps or guess their settings; it found no difference in the rest")
 	}
 	return nil
 }
@@ -75,7 +75,7 @@ func failOnOutcome(previewed *result.Report, failOn result.FailOn, metConditions
 	isUnknown := func(a result.App) bool { return a.Result == result.Failed || (a.Reason != "" && a.MayBeAffected()) }
 	switch {
 	case slices.ContainsFunc(previewed.Apps, isUnknown):
-		return passes + ". However, some apps could not be previewed, so their risks are unknown."
+		return passes + ". However, a part of the change could not be previewed, so it may have other risks."
 	case previewed.Incomplete():
 		return passes + ", provided that the assumptions below are correct."
 	}

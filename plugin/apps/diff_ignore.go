@@ -28,10 +28,10 @@ import (
 // top of the clone down to --repo, in the base alone: a change must not be able to hide its own files. A command
 // that checks no change reads those of the work tree, as it does for all other settings.
 func (o *diffOptions) ignoredPaths(repo *source.Repo) func(path string) bool {
-	side, whose := repo.Work, "the work tree's"
+	side, where := repo.Work, "the work tree"
 	checksChange := o.Has("base") || o.Has("staged") || o.Has("changed-since")
 	if checksChange && repo.Commit != "" {
-		side, whose = repo.Base, "the base's"
+		side, where = repo.Base, "the base revision"
 	}
 	var rules []gitmatch.Rule
 	for _, folder := range foldersDownTo(repo.Root, cmp.Or(o.Repo.Dir, ".")) {
@@ -39,7 +39,7 @@ func (o *diffOptions) ignoredPaths(repo *source.Repo) func(path string) bool {
 		file, err := readConfigOf(side, name)
 		if err != nil {
 			// An error would also stop the preview of the change that repairs the file.
-			o.Warn("%s %s is unusable, so no paths are ignored: %v", whose, name, err)
+			o.Warn("no paths are ignored, because %s is invalid in %s: %v", name, where, err)
 			continue
 		}
 		patterns := strings.Join(file.PreviewIgnore, "\n")

@@ -157,7 +157,7 @@ func (o *getOptions) read(ctx context.Context, names []string) (*applist.List, *
 	showsMessages := showsDetails && o.Format != formatName
 	err = list.AddLastChanges(ctx, tree.Dir, listed.files, showsMessages)
 	if err != nil && ctx.Err() == nil {
-		o.Warn("the last changes are unknown: %v", err)
+		o.Warn("cannot show who last changed each value: %v", err)
 	}
 	list.AddOns = listed.addOns
 	return list, overrides, ctx.Err()

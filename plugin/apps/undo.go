@@ -58,7 +58,7 @@ var commitID = regexp.MustCompile(`^[0-9a-f]{4,64}$`)
 func (o *undoOptions) run(ctx context.Context, names []string) error {
 	o.commit = strings.ToLower(o.commit)
 	if o.Cmd.Flags().Changed("commit") && !commitID.MatchString(o.commit) {
-		return finding.Errorf("--commit takes the ID of a commit; %s lists them", finding.Command("kubectl apl history"))
+		return finding.Errorf("--commit takes a commit hash, and not a name such as HEAD; to list the hashes, run %s", finding.Command("kubectl apl history"))
 	}
 	if err := o.checkWriteFlags(); err != nil {
 		return err

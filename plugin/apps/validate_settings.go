@@ -44,6 +44,6 @@ func (o *validateOptions) readSettings(ctx context.Context, tree *repotree.Tree,
 	if !o.staged && strings.TrimSpace(changed) == layout.ConfigFile {
 		return settings, nil
 	}
-	o.Warn("%s: new exclusions and lowered severities do not apply to the change that adds them; add them in a separate commit first", layout.ConfigFile)
+	o.Warn("this run ignores the exclusions and lower severities that your change adds to %s; commit them separately first", layout.ConfigFile)
 	return strict, nil
 }

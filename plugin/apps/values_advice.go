@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
@@ -69,7 +70,9 @@ func (o *valuesOptions) adviseOnTemplate(edits *appedit.Edits) {
 // stepToLowerFile returns the advice to make an edit in a lower file that it overrides.
 func (o *valuesOptions) stepToLowerFile(file string, edits *appedit.Edits) finding.Advice {
 	step := "to change " + file + " instead, for all apps that read it, "
-	if o.apply {
+	d := o.Decide(edits.Brought())
+	mayWrite := d.Answer == decision.GoOn || o.Asks(d)
+	if o.apply && mayWrite {
 		step += "revert this edit and "
 	}
 	return finding.Prose(step) + o.runWithFile(file, edits)
@@ -89,7 +92,7 @@ func (o *valuesOptions) stepsToNameFile(edits *appedit.Edits) (steps []finding.A
 		return stepsToEditByHand(unplaced[0].NoPlace.Places)
 	}
 	for _, place := range places {
-		purpose := "if no app outside git reads the file"
+		purpose := "if no Application outside git reads " + place.File
 		switch {
 		case place.IsUnapplied():
 			purpose = "to change the Application, and then apply it by hand"
@@ -98,7 +101,7 @@ func (o *valuesOptions) stepsToNameFile(edits *appedit.Edits) (steps []finding.A
 		case place.IsShared() && place.IsOfOwner():
 			purpose = "to change the " + finding.Count(len(place.Apps), "app") + " that share this setting"
 		case place.IsShared():
-			purpose = "to change the " + finding.Count(len(place.Apps), "app") + " that read the file"
+			purpose = "to change the " + finding.Count(len(place.Apps), "app") + " that read " + place.File
 		case place.IsMissing():
 			purpose = "to create the file"
 		}

@@ -69,7 +69,7 @@ func (c *Command) warnDuplicates(apps []*argocd.Application) {
 			first[name] = a
 		} else if pair := [2]string{b.File, a.File}; !warned[pair] {
 			warned[pair] = true
-			c.Warn("%s:%d: Application %s is also at %s:%d; pass only one of the copies with -f", a.File, a.Line, a.Name(), b.File, b.Line)
+			c.Warn("%s:%d: the Application %q is defined a second time, after %s:%d; pass only one of the copies with -f", a.File, a.Line, a.Name(), b.File, b.Line)
 		}
 	}
 }

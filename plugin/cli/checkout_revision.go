@@ -83,7 +83,7 @@ func (c *chartCheckout) read(ctx context.Context, revision string, store *chart.
 		clone := url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(filepath.ToSlash(c.Root), "/")}
 		tree, err := store.Repo(ctx, chart.Source{RepoURL: clone.String(), Revision: found.commit})
 		if err == nil {
-			c.warn("%s, so the charts are read from the commit of that revision (%.12s)", found.problem, found.commit)
+			c.warn("%s, so the charts are read from %s (commit %.12s)", found.problem, argocd.ShortRevision(revision), found.commit)
 			return tree.Dir()
 		}
 		found.problem += fmt.Sprintf(", which cannot be read from it (%v)", err)
@@ -110,7 +110,7 @@ type mismatch struct {
 // compare returns how the checkout differs from a revision.
 func (c *chartCheckout) compare(ctx context.Context, revision string) mismatch {
 	name := argocd.ShortRevision(revision)
-	subject := "the checkout " + c.dir
+	subject := phrase.Named("the checkout", c.dir)
 	if c.Root == "" { // The folder is not a git clone.
 		return c.comparePackage(name)
 	}
@@ -127,9 +127,9 @@ func (c *chartCheckout) compare(ctx context.Context, revision string) mismatch {
 	}
 	at, _ := c.git.Line(ctx, "describe", "--tags", "--always") // cannot fail once rev-parse has succeeded
 	if commit == "" {
-		return mismatch{problem: fmt.Sprintf("%s is at %s, and needs git fetch --tags to get %s", subject, at, name), isOther: true}
+		return mismatch{problem: fmt.Sprintf("%s is at %s, and lacks the target revision %s (to get it, run git fetch --tags there)", subject, at, name), isOther: true}
 	}
-	return mismatch{problem: fmt.Sprintf("%s is at %s, not at %s", subject, at, name), isOther: true, commit: commit}
+	return mismatch{problem: fmt.Sprintf("%s is at %s, but the target revision is %s", subject, at, name), isOther: true, commit: commit}
 }
 
 // resolve returns the commit of a revision, or "". HEAD counts as a branch.

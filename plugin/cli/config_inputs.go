@@ -67,7 +67,7 @@ func (c *Command) ApplyInputs() error {
 				}
 				location := fmt.Sprintf("%s:%d:%d: inputs.%s", layout.ConfigFile, input.Line, input.Column, in.key)
 				if errors.Is(err, fs.ErrNotExist) && in.key == "charts" { // CI and other clones often lack the folder.
-					c.note("%s: %v; no chart is read from it", location, err)
+					c.note("%s: %v, so this setting is ignored", location, err)
 					continue
 				}
 				if err != nil {

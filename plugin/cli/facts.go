@@ -63,7 +63,7 @@ func (c *Command) ReadFacts(ctx context.Context, given facts.Cluster, filenames 
 		recorded, err = recording.ReadNamed(named.Dir, named.Read)
 	}
 	if errors.Is(err, recording.ErrMissing) && named.IsOptional {
-		c.Warn("the base's %v", err)
+		c.Warn("at the base revision, %v", err)
 	} else if err != nil {
 		return given, err
 	}

@@ -61,14 +61,14 @@ func flagElsewhere(cmd *cobra.Command, flag string) finding.Advice {
 
 // errBareDiff returns the error for a diff without --base or --against, outside a values repo.
 func (c *Command) errBareDiff(ctx context.Context) error {
-	const cause = "outside App Platform, diff cannot compare with the cluster, so it needs --base or --against"
+	const cause = "diff needs --base or --against here, because comparing with a cluster works only on App Platform"
 	apps := c.Cmd.Flags().Args()
 	diff := finding.Command("kubectl apl diff", apps...)
-	next := "see what your uncommitted changes do with " + diff.With("--base", "HEAD")
+	next := "preview your uncommitted changes with " + diff.With("--base", "HEAD")
 	git := gitcmd.FindReader(cmp.Or(c.Repo.Dir, "."))
 	for _, branch := range []string{"origin/HEAD", "origin/main", "origin/master"} {
 		if name, err := git.Line(ctx, "rev-parse", "--verify", "--quiet", "--abbrev-ref", branch); err == nil && name != "" {
-			next += ", or what your branch does with " + diff.With("--base", name)
+			next += ", or your whole branch with " + diff.With("--base", name)
 			break
 		}
 	}

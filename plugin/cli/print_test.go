@@ -405,7 +405,7 @@ func TestRollbackOfManyAlike(t *testing.T) {
 		{App: "b/three", Action: rollback.Refused, Reason: "why", Findings: against("the root app")},
 		{App: "c/four", Action: rollback.Restored, Reason: "as it was"},
 	}}
-	head := lines("3 errors. 4 apps: 3 refused, 1 restored. Root app: root.", "",
+	head := lines("Found 3 errors. 4 apps: 3 refused, 1 restored. Root app: root.", "",
 		"a/one, b/three", "  error: the root app [r]", "    fix: end it",
 		"a/two", "  error: something else [r]", "    fix: as above")
 	for format, want := range map[cli.Format]string{

@@ -91,7 +91,7 @@ func TestValidateAsText(t *testing.T) {
 				"    env/values/x/x/values.custom.yaml",
 				"    fix: remove it", "",
 				"NOTES",
-				"  note: the chart has no schema (in loki/loki) [schema-missing]", "",
+				`  note: the chart has no schema (in the app "loki/loki") [schema-missing]`, "",
 				"Why    kubectl apl explain application-shape",
 			),
 		},
@@ -125,7 +125,7 @@ func TestValidateAsText(t *testing.T) {
 			reason:   "what is said of many apps is one line",
 			findings: []finding.Finding{missing("c/c"), missing("a/a"), missing("b/b")},
 			want: lines("PASSED  3 notes.", "", "NOTES",
-				"  note: the chart has no schema (in a/a, b/b, c/c) [schema-missing]"),
+				`  note: the chart has no schema (in the apps "a/a", "b/b" and "c/c") [schema-missing]`),
 		},
 		"ManyNotes": {
 			reason: "notes do not fill the screen: each cause is one line",
@@ -141,8 +141,8 @@ func TestValidateAsText(t *testing.T) {
 			want: lines(
 				"PASSED  33 notes.", "",
 				"NOTES",
-				"  note: the chart has no schema (in a/00, a/01, a/02, a/03, a/04 and 20 more) [schema-missing]",
-				"  note: it is the platform's (in a/a) [shadowed-managed]",
+				`  note: the chart has no schema (in the apps "a/00", "a/01", "a/02", "a/03", "a/04" and 20 more) [schema-missing]`,
+				`  note: it is the platform's (in the app "a/a") [shadowed-managed]`,
 			),
 		},
 		"Hostile": {

@@ -62,7 +62,7 @@ func (c *Change) Split(found []finding.Finding, checkBase func(apps []string) []
 func Lower(old []finding.Finding, ofErrors finding.Severity) (lowered []finding.Finding) {
 	for _, f := range old {
 		remark := "it was there before this change"
-		if hidesOthers(f) {
+		if HidesOthers(f) {
 			remark = "it was there before this change, and may hide new errors"
 		}
 		f = f.WithRemark(remark)
@@ -103,7 +103,7 @@ func (c *Change) take(p pool, f finding.Finding) bool {
 	for i, candidate := range p[key] {
 		isWorse := f.Severity == finding.Error && candidate.Severity != finding.Error
 		// The message of a failure names no object, so it only matches in its own file, unless that file has moved.
-		isOtherFailure := hidesOthers(f) && candidate.File != f.File && c.work.text(candidate.File) != ""
+		isOtherFailure := HidesOthers(f) && candidate.File != f.File && c.work.text(candidate.File) != ""
 		if !isWorse && !isOtherFailure {
 			p[key] = slices.Delete(p[key], i, i+1)
 			return true
@@ -116,15 +116,15 @@ func (c *Change) take(p pool, f finding.Finding) bool {
 func (p pool) filesOfFailures() map[string][]string {
 	files := map[string][]string{}
 	for _, same := range p {
-		for _, f := range group.Where(same, hidesOthers) {
+		for _, f := range group.Where(same, HidesOthers) {
 			files[f.App] = append(files[f.App], f.File)
 		}
 	}
 	return files
 }
 
-// hidesOthers reports whether an error stops the further checks of its app.
-func hidesOthers(f finding.Finding) bool {
+// HidesOthers reports whether an error stops the further checks of its app.
+func HidesOthers(f finding.Finding) bool {
 	return f.Severity == finding.Error && slices.Contains([]string{"preview-failed", "values-parse", "values-schema", "values-render"}, f.Rule)
 }
 
@@ -135,7 +135,7 @@ func (c *Change) wasHidden(f finding.Finding, repairedFiles []string) bool {
 		return false
 	case c.base.text(f.File) == c.work.text(f.File):
 		return true
-	case hidesOthers(f) && !slices.Contains(repairedFiles, f.File): // A parser can name a line of the document beside a mistake.
+	case HidesOthers(f) && !slices.Contains(repairedFiles, f.File): // A parser can name a line of the document beside a mistake.
 		return false
 	}
 	return c.keepsDocument(f.File, f.Line)

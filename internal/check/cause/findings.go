@@ -126,7 +126,7 @@ func Objects(problems []Problem) (ids []manifest.ID) {
 func (r Result) finding(group []Problem, m *mask.Masker) finding.Finding {
 	p := group[0]
 	f := finding.Finding{Rule: RuleRefused, Severity: finding.Error, Message: message(group, m), Next: p.Next.Map(m.Hide)}
-	advice := "correct the value, or Argo CD cannot sync the app"
+	advice := "correct the value; until you do, Argo CD cannot sync the app"
 	switch {
 	case !p.Custom:
 		f.Rule = RuleChart
@@ -176,7 +176,7 @@ func message(group []Problem, m *mask.Masker) string {
 	case p.At.String() == "metadata.name": // The name is the value at fault, and values are never shown.
 		subject += " of " + p.Source
 	default:
-		subject += " " + maskedName(m, p.Object.Name)
+		subject = phrase.Named(subject, maskedName(m, p.Object.Name))
 	}
 	objects := map[manifest.ID]bool{}
 	for _, other := range group {
@@ -187,13 +187,13 @@ func message(group []Problem, m *mask.Masker) string {
 	}
 	reason := m.Hide(p.Message)
 	if len(p.At) > 0 {
-		reason = phrase.Cut(m.PathText(p.At), maxText) + ": " + reason
+		subject = "the field " + phrase.Cut(m.PathText(p.At), maxText) + " of " + subject
 	}
 	switch p.Type {
 	case dryrun.Dropped:
-		return "the API server drops a field of " + subject + ": " + reason
+		return "the API server drops " + subject + ": " + reason
 	case dryrun.Suspect, dryrun.Conditional:
-		return subject + ": " + phrase.Join(", ", reason, p.Condition)
+		return "check " + subject + ": " + phrase.Join(", ", reason, p.Condition)
 	case dryrun.Immutable:
 		return "the API server refuses to update " + subject + ": " + reason
 	}

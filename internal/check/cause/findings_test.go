@@ -25,7 +25,7 @@ func TestOneCauseIsOneFinding(t *testing.T) {
 	twice := deployment + "---\n" + strings.Replace(deployment, `.Values.name | default "web"`, `"worker"`, 1)
 	got := findings(t, twice, "env:\n- name: A\n  value: a\n- name: B\n  value: true\n")
 	if len(got) != 1 || got[0].Place() != "custom.yaml:5:3" || got[0].Rule != cause.RuleRefused ||
-		!strings.Contains(got[0].Message, "Deployment web and 1 more: spec.template.spec.containers[0].env[1].value: ") {
+		!strings.Contains(got[0].Message, `the field spec.template.spec.containers[0].env[1].value of Deployment "web" and 1 more: `) {
 		t.Errorf("got %+v", got)
 	}
 }

@@ -7,8 +7,10 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check"
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -181,8 +183,8 @@ func (c *Comparer) app(ctx context.Context, in Input, id app.ID, live []*argocd.
 	case err != nil:
 		return fail(check.RuleShape, err.Error(), "correct the Application file")
 	case len(live) > 1:
-		return fail("identity-twice", fmt.Sprintf("%d live Applications deploy this app: %s and %s",
-			len(live), live[0].Name(), live[1].Name()), "remove all but one of these Applications from the cluster or from the input of -f")
+		return fail("identity-twice", fmt.Sprintf("%d live Applications deploy this app (%s)",
+			len(live), "named "+phrase.Names(group.Once([]string{live[0].Name(), live[1].Name()}), 2)), "remove all but one of these Applications from the cluster or from the input of -f")
 	case len(live) == 0 && a.Application == nil:
 		out.Result = Same // only value files exist; neither side has an Application
 		return out, nil

@@ -246,7 +246,7 @@ func TestCompare(t *testing.T) {
 		"a schema that cannot be used": {
 			reason: "what cannot be looked at is never fine", verdict: drift.Breaking,
 			before: map[string]string{"values.yaml": "a: 1"}, after: map[string]string{"values.yaml": "a: 1", "values.schema.json": `{"$ref":"https://schemas.example.test/x.json"}`},
-			findings: []string{`error schema-unusable new:0:0 : the values.schema.json of web cannot be used: the schema refers to "https://schemas.example.test/x.json", which is not fetched; save a copy as DIR/schemas.example.test/x.json and pass --schema-dir DIR, or ask the chart's maintainers to inline the reference`},
+			findings: []string{`error schema-unusable new:0:0 : the values.schema.json of web cannot be used: the schema refers to "https://schemas.example.test/x.json", which the plugin does not download; save a copy as DIR/schemas.example.test/x.json and pass --schema-dir DIR, or ask the chart's maintainers to inline the reference`},
 		},
 		"the new chart refuses itself": {
 			reason: "that is the chart's fault", verdict: drift.Breaking,
@@ -289,7 +289,7 @@ func TestCompare(t *testing.T) {
 		},
 		"text that is none": {
 			reason: "a file that cannot be read is told with its place", before: map[string]string{"values.yaml": "a: 1"}, after: map[string]string{"values.yaml": "a: 1"}, custom: "a: 1\n\tb: 2\n", verdict: drift.Breaking,
-			findings: []string{"error values-parse custom:2:1 : found a tab character that violates indentation; fix the file"},
+			findings: []string{"error values-parse custom:2:1 : invalid YAML (found a tab character that violates indentation); fix the file"},
 		},
 		"not a map": {
 			reason: "Helm would not render", before: map[string]string{"values.yaml": "a: 1"}, after: sub("2.0.0", "size: 1\n"), custom: "a: 2\ndb: x\n", verdict: drift.Breaking,

@@ -264,7 +264,7 @@ func (j *judge) followed(ctx context.Context, leaf values.Leaf) Override {
 		o.Severity = finding.Warning
 		o.Why = "it no longer follows the platform: it differs from its recorded edits, and " + err.Error()
 	case !same(m.Value, leaf.Value):
-		o.Why = "your override does not include the platform's latest change to this value yet"
+		o.Why = "the platform has changed this value, and that change is not merged into your override yet"
 		o.Next = j.command("--follow", shown) + ", or --keep to stop following"
 	default:
 		return Override{State: Following}
@@ -277,7 +277,7 @@ func (j *judge) followed(ctx context.Context, leaf values.Leaf) Override {
 func (j *judge) stale(leaf values.Leaf, who string, before, after any) Override {
 	shown := j.shownKey(leaf)
 	o := Override{State: Stale, Severity: finding.Info, Next: j.command("--keep", shown) + ", or --unset"}
-	o.Why = "your override keeps the app from getting an update (" + who + " " + j.describeChanges(leaf, before, after) + ")"
+	o.Why = who + " " + j.describeChanges(leaf, before, after) + ", but your override blocks that update"
 	if IsMergeable(leaf.Value) {
 		o.Severity = finding.Warning
 		o.Next = j.command("--follow", shown) + ", or use --keep instead of --follow to keep your value as it is"

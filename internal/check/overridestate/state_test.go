@@ -70,7 +70,7 @@ func TestStatesFromHistory(t *testing.T) {
 			"git merge -q --no-edit mine"}, "stale"},
 		"it follows":            {[]string{follows, "custom: a: [x, mine]"}, "following"},
 		"it is edited by hand":  {[]string{follows, "custom: a: [x, mine]", "custom: a: [x, other]"}, "following"},
-		"reconcile has left it": {[]string{follows, "custom: a: [x, mine]", "managed: a: [z]"}, "conflict does not include the platform's latest change"},
+		"reconcile has left it": {[]string{follows, "custom: a: [x, mine]", "managed: a: [z]"}, "conflict is not merged into your override yet"},
 		"the platform's change is undone by hand": {[]string{follows, "custom: a: [x, mine]", "managed: a: [z]", "custom: a: [z, mine]",
 			"custom: a: [x, mine]"}, "conflict reverts"},
 		"an item of the platform is removed by hand": {[]string{follows, "custom: a: [x, mine]", "managed: a: [x, z]", "custom: a: [x, z, mine]",
@@ -82,12 +82,12 @@ func TestStatesFromHistory(t *testing.T) {
 		"a squash lacks a new item": {[]string{"git switch -qc mine", follows, "custom: a: [x, mine]", "git switch -q main", "managed: a: [x, z]",
 			"git merge -q --squash mine", "git commit -qm Squash"}, "conflict reverts"},
 		"a rebased commit lacks it": {[]string{"git switch -qc mine", follows, "custom: a: [x, mine]", "git commit -q --amend --no-edit --date=2001-01-01T00:00",
-			"git switch -q main", "managed: a: [x, z]", "git rebase -q main mine"}, "conflict does not include the platform's latest change"},
+			"git switch -q main", "managed: a: [x, z]", "git rebase -q main mine"}, "conflict is not merged into your override yet"},
 		"a conflict shows both sides": {[]string{"managed: a: [{name: x, v: 1}]", `choices: {version: 1, follow: {"a[name=x].v": {set: 5, was: 1}}}`,
 			"custom: a: [{name: x, v: 5}]", "managed: a: [{name: x, v: 2}, z]", "custom: a: [{name: x, v: 5}, mine]"},
 			`conflict The platform changes a[name=x].v from 1 to 2. The override changes a[name=x].v from 1 to 5. Also held back: the platform adds "z"`},
 		"its branch is squashed": {[]string{"git switch -qc mine", follows, "custom: a: [x, mine]", "git switch -q main", "managed: a: [z]",
-			"git merge -q --squash mine", "git commit -qm Squash"}, "conflict does not include the platform's latest change"},
+			"git merge -q --squash mine", "git commit -qm Squash"}, "conflict is not merged into your override yet"},
 		"the override becomes null": {[]string{follows, "custom: a: null"}, "ok"},
 	} {
 		t.Run(name, func(t *testing.T) {

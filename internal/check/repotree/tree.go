@@ -16,6 +16,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/confignames"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -176,7 +177,7 @@ func (t *Tree) Within(name string) (string, error) {
 		}
 		parent := filepath.Dir(at)
 		if parent == at {
-			return "", fmt.Errorf("the path %s is outside the values repo at %s", name, t.Dir)
+			return "", fmt.Errorf("the path %s is outside the values repo, which is in %s", phrase.Quote(name), phrase.Quote(t.Dir))
 		}
 		inside, at = filepath.Join(filepath.Base(at), inside), parent
 		if info, err = os.Stat(at); err != nil {

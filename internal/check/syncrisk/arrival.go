@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -49,7 +50,7 @@ func (s *syncing) arrivalNotes(edits []Edit) (notes []Note) {
 }
 
 func (e Edit) note(rule string, severity finding.Severity, message string, next finding.Advice) Note {
-	message = e.ID.Kind + " " + e.ID.Name + ": " + message
+	message = phrase.Named(e.ID.Kind, e.ID.Name) + ": " + message
 	return Note{Rule: rule, Severity: severity, Message: message, Next: next, Tree: e.After.Tree}
 }
 
@@ -77,7 +78,7 @@ func (s *syncing) autoscaledReplicas(e Edit) []Note {
 	if !isAutoscaled {
 		return nil
 	}
-	message := fmt.Sprintf("the %s %s sets its replicas, so the value %d will be overwritten", autoscaler.ID.Kind, autoscaler.ID.Name, *is)
+	message := fmt.Sprintf("the %s sets its replicas, so the value %d will be overwritten", phrase.Named(autoscaler.ID.Kind, autoscaler.ID.Name), *is)
 	return []Note{e.note(RuleAutoscaled, finding.Warning, message, "change the minimum and maximum of the autoscaler instead")}
 }
 

@@ -42,7 +42,7 @@ func (s *syncing) randomSecrets(ctx context.Context, edits []Edit) (notes []Note
 		}
 		if len(keys) > 0 {
 			const few = 3
-			message := "each render generates a new value for " + phrase.List(keys, few) + ", so a sync replaces the value in use"
+			message := "each render generates a new value for the " + phrase.AllNamed("key", keys, few) + ", so a sync replaces the value in use"
 			next := "use an existing Secret, or keep its data with ignoreDifferences and RespectIgnoreDifferences=true"
 			notes = append(notes, e.note(RuleRandomSecret, finding.Warning, message, finding.Prose(next)))
 		}

@@ -62,7 +62,7 @@ func (r Risk) Finding(of manifest.ID) finding.Finding {
 	f := finding.Finding{Severity: finding.Warning, Next: r.Next}
 	f.Rule = string(r.Kind)
 	rule, _ := ruletable.Lookup(f.Rule)
-	f.Message = phrase.Join(", ", phrase.Join(": ", rule.Meaning, of.Kind+" "+of.Name, r.Detail, r.Reason), r.Condition)
+	f.Message = phrase.Join(", ", phrase.Join(": ", rule.Meaning, phrase.Named(of.Kind, of.Name), r.Detail, r.Reason), r.Condition)
 	if r.Kind == DataLoss {
 		f.Lost = decision.LostObject(of.Namespace, of.Kind, of.Name)
 	}

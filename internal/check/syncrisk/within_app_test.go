@@ -42,13 +42,13 @@ func TestChangedReferencesWithinApp(t *testing.T) {
 		old, now string
 		want     []string
 	}{
-		"a port that the Service lacks":     {"number: 80", "number: 81", []string{"the Service web has no port 81"}},
+		"a port that the Service lacks":     {"number: 80", "number: 81", []string{`the Service "web" has no port 81`}},
 		"another port of the Service":       {"number: 80", "number: 90", nil},
 		"a selector without pods":           {"selector: {app: web}", "selector: {app: front}", []string{"no pods have the labels that the Service selects"}},
-		"a port that the pods lack":         {"targetPort: http", "targetPort: https", []string{"the selected pods have no port https"}},
-		"a Service that nothing names":      {"service: {name: web", "service: {name: wbe", []string{"no app provides the Service wbe"}},
+		"a port that the pods lack":         {"targetPort: http", "targetPort: https", []string{`the selected pods have no port "https"`}},
+		"a Service that nothing names":      {"service: {name: web", "service: {name: wbe", []string{`no app provides the Service "wbe"`}},
 		"a Service that another file names": {"service: {name: web", "service: {name: proxy", nil},
-		"a workload that nothing names":     {"kind: Deployment, name: web", "kind: Deployment, name: wbe", []string{"no app provides the Deployment wbe"}},
+		"a workload that nothing names":     {"kind: Deployment, name: web", "kind: Deployment, name: wbe", []string{`no app provides the Deployment "wbe"`}},
 		"a Secret from outside git":         {"secretRef: {name: login", "secretRef: {name: other", nil},
 	} {
 		t.Run(name, func(t *testing.T) {

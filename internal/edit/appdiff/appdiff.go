@@ -93,7 +93,7 @@ func checkBranch(ctx context.Context, app, other preview.NamedApp) error {
 	if branch == "" || app.Commit != "" {
 		return nil
 	}
-	return fmt.Errorf("%s tracks the branch %s, so the work tree does not show its objects; name it as %s", app.Name(), branch, app.NameOnBranch(ctx, branch))
+	return fmt.Errorf("the app %q deploys from the branch %q, and not from your work tree; to use that branch, name the app as %s", app.Name(), branch, app.NameOnBranch(ctx, branch))
 }
 
 // compare returns what differs between two rendered apps.

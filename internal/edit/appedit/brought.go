@@ -6,6 +6,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check"
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -38,7 +39,7 @@ func (e *EditResult) unreadKeys() (found []finding.Finding) {
 		isWritten := slices.ContainsFunc(e.writtenKeys, func(key values.Path) bool { return key.HasPrefix(unread.At) || unread.At.HasPrefix(key) })
 		if isWritten && e.changes(unread.At) {
 			found = append(found, finding.Finding{
-				Rule: check.RuleUnknownKey, Severity: finding.Warning, App: e.App, Path: unread.Path, Message: "the chart does not use " + unread.Path,
+				Rule: check.RuleUnknownKey, Severity: finding.Warning, App: e.App, Path: unread.Path, Message: "the chart does not use " + phrase.Named("the key", unread.Path),
 			})
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
@@ -202,7 +203,7 @@ func (e *EditResult) WhyAssumed() string {
 	case a.Pair.Root().StandsFor != nil:
 		return "this affects all apps of the ApplicationSet " + a.Pair.Root().StandsFor.Name() + " that cannot be listed from git"
 	default:
-		return "no known Application applies " + a.Pair.Root().Name()
+		return "no known Application deploys " + phrase.Quote(a.Pair.Root().Name())
 	}
 }
 

@@ -58,7 +58,7 @@ type otherEffectError struct {
 	remote string
 }
 
-func (e otherEffectError) Error() string { return "after pulling new commits, " + e.what }
+func (e otherEffectError) Error() string { return "the remote has new commits, and " + e.what }
 
 // checkRequest returns an otherEffectError unless the command asks for the same on the remote's newest commit as on the commit for
 // which its edit was made.
@@ -121,5 +121,5 @@ func dropIfOtherEffect(ctx context.Context, repo *gitrepo.Repo, written move.Wri
 	}
 	written.Status = move.Failed
 	written.Commit = ""
-	return written, fmt.Errorf("%w; your commit was dropped and your clone was updated, so run the same command again", cause)
+	return written, fmt.Errorf("%w; nothing was pushed, and your clone is now up to date, so check the new commits and run the command again", cause)
 }

@@ -81,7 +81,7 @@ func (s platformSource) Export(ctx context.Context, r Repo, a App, ids []manifes
 func (platformSource) Past(ctx context.Context, r Repo, a App, _ func(string) string) func(*origin.Report) ValuePast {
 	commits, err := r.readHistory(ctx, a)
 	if err != nil && ctx.Err() == nil {
-		r.Deps.Warn("the last changes are unknown: %v", err)
+		r.Deps.Warn("cannot show who last changed each value: %v", err)
 	}
 	return func(listed *origin.Report) (past ValuePast) {
 		if commits == nil {

@@ -229,7 +229,7 @@ func refusals(a App, entry result.App, allowImmutable bool) (found []finding.Fin
 	}
 	add("the Application", entry.Risks)
 	for _, o := range entry.Objects {
-		add(o.Kind+" "+o.Name, o.Risks)
+		add(phrase.Named(o.Kind, o.Name), o.Risks)
 	}
 	return found
 }

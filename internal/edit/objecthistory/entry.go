@@ -94,9 +94,9 @@ func (t transition) effect(ctx context.Context, s secrets) Effect {
 	differences, errDocument := manifest.Compare(before, after)
 	switch {
 	case errAfter != nil:
-		effect.Problem = "the app does not render at this commit: " + t.later.problem(ctx)
+		effect.Problem = "the app could not be rendered at this commit: " + t.later.problem(ctx)
 	case errBefore != nil:
-		effect.Problem = "the app does not render before this commit: " + t.earlier.problem(ctx)
+		effect.Problem = "the app could not be rendered before this commit: " + t.earlier.problem(ctx)
 	case errDocument != nil:
 		effect.Problem = s.hideInSentence(errDocument.Error())
 	default:

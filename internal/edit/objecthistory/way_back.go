@@ -43,7 +43,7 @@ func (t transition) whyNotLast(ctx context.Context, request Request, w *walker, 
 	}
 	goesBack, err := t.goesBack(ctx, w, older)
 	if goesBack {
-		return "it is already a rollback", nil
+		return "it is itself a rollback", nil
 	}
 	return "", err
 }

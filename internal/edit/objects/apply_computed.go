@@ -115,7 +115,7 @@ func (w wantedObject) copiedRandomValue(ctx context.Context) finding.Advice {
 		for _, leaf := range itempath.Leaves(map[string]any{"": field.After}, nil) {
 			text, isText := leaf.Value.(string)
 			if isText && slices.ContainsFunc(noise, func(d manifest.Difference) bool { return d.Before == any(text) }) {
-				return finding.Prose(w.app.shownPath(field.Path) + " has a predictable placeholder for a random value; leave that field out")
+				return finding.Prose(w.app.shownPath(field.Path) + " gets a random value from the chart, and your file has only a placeholder for it; remove that field from your file")
 			}
 		}
 	}

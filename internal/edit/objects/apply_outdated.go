@@ -120,12 +120,12 @@ func warningsAbout(wanted []wantedObject, app string) (warnings []finding.Findin
 		case ofOtherApp:
 			warning.Message = fmt.Sprintf("the file has %s as rendered for %s, not for %s", objects, finding.OneLine(same[0].savedApp), app)
 		case changedInGit:
-			warning.Message = fmt.Sprintf("%s changed in git after the file was rendered, so applying the file can revert that change", objects)
+			warning.Message = fmt.Sprintf("%s changed in git after you rendered this file, so applying it can revert those changes", objects)
 		case removedInGit:
 			warning.Message = fmt.Sprintf("the app no longer has the version of %s that was rendered, so applying the file can restore something that was removed from git", objects)
 		default:
-			warning.Message = fmt.Sprintf("the file has no digest comment for %s, so applying it can revert a later change in git", objects)
-			warning.Next = "keep the comments in the output of " + render
+			warning.Message = fmt.Sprintf("cannot tell whether %s has changed in git since you rendered this file, because its digest comment is missing", objects)
+			warning.Next = "render the app again, and keep its comments when you edit it: " + render
 		}
 		warnings = append(warnings, warning)
 	}

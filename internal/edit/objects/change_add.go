@@ -116,7 +116,7 @@ func (a *appChange) addValue(ctx context.Context, w wantedObject) (manifest.Obje
 	}
 	const noKey = "the chart has no key for additional objects, such as extraObjects; "
 	if a.Argo != nil && a.Argo.Input.Chart == "" && slices.Contains(a.Argo.Inputs(), path.Clean(a.Argo.Input.Path)) {
-		return manifest.Object{}, errors.New(noKey + "add a template to " + path.Join(a.Argo.Input.Path, "templates") + ", for all apps of that chart")
+		return manifest.Object{}, errors.New(noKey + "add a template to " + path.Join(a.Argo.Input.Path, "templates") + ", which affects all apps that use the chart")
 	}
 	return manifest.Object{}, errors.New(noKey + "its templates are not in this repository, so deploy the object with another source or app")
 }

@@ -64,7 +64,7 @@ type needsEntryError struct {
 }
 
 func (e needsEntryError) Error() string {
-	return "the chart renders one " + e.kind + " for each entry of " + phrase.List(e.keys, maxKeysRead) + "; add an entry there"
+	return "the chart renders one " + e.kind + " for each entry of the " + phrase.AllNamed("key", e.keys, maxKeysRead) + "; add an entry to the app's values"
 }
 
 // keysThatMake returns the maps and lists of the values for each entry of which the chart makes an object of the same kind. Such a

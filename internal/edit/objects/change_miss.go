@@ -32,10 +32,12 @@ func (a *appChange) describeMiss(w wantedObject, miss keysearch.Miss) appedit.Mi
 	case errors.Is(miss.Err, keysearch.ErrTemplate):
 		missed.Reason = a.shownPath(miss.Key) + " controls this field, but " + miss.Err.Error() + "; change the keys that the template reads, or the template itself"
 		missed.Next = a.command("edit", "--path "+finding.ShellQuote(a.shownPath(itempath.Of(itempath.Key(miss.Key)))))
+	case miss.Key != nil && errors.Is(miss.Err, chart.ErrRender):
+		missed.Reason = "with the new value of " + a.shownPath(miss.Key) + ", " + miss.Err.Error()
 	case miss.Key != nil && miss.Err != nil:
-		missed.Reason = a.shownPath(miss.Key) + " controls this field, but " + causeOf(miss.Err)
+		missed.Reason = a.shownPath(miss.Key) + " controls this field, but " + miss.Err.Error()
 	case miss.Key != nil:
-		missed.Reason = a.shownPath(miss.Key) + " controls this field, but setting it does not produce the requested value"
+		missed.Reason = "the chart builds this field from " + a.shownPath(miss.Key) + ", but changing that key does not give the result that you asked for"
 	case miss.Stopped:
 		missed.Reason = fmt.Sprintf("the search stopped after %d renders; change fewer fields at once", keysearch.MaxRenders)
 	case miss.Place.IsConstant:
@@ -45,14 +47,6 @@ func (a *appChange) describeMiss(w wantedObject, miss keysearch.Miss) appedit.Mi
 		missed.Next = a.searchCommand(miss.Field)
 	}
 	return missed
-}
-
-// causeOf returns the text of an error. For a failed render, it leaves out the words before the template's own message.
-func causeOf(err error) string {
-	if _, cause, isOfRender := strings.Cut(err.Error(), chart.ErrRender.Error()+": "); isOfRender {
-		return "when it is set, " + cause
-	}
-	return err.Error()
 }
 
 // maxKeysRead limits the keys that are named for a line of a template.

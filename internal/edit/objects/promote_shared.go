@@ -32,7 +32,7 @@ func changeOnlyImages(ctx context.Context, repo appedit.Repo, wanted []wantedObj
 	}
 	for _, a := range apps { // This comes before the error, since the proof fails if one entry was given two tags.
 		if unwanted := a.unwantedImages(wanted); unwanted != nil {
-			const format = "this container shares its image setting with %s, but the two need different tags; give each container its own setting first"
+			const format = "this container and %s need different tags, but get their image from one setting; give each container its own setting first"
 			a.giveUp(fmt.Sprintf(format, phrase.List(unwanted, maxChoices)))
 			isOutdated = true
 		}
@@ -66,7 +66,7 @@ func (a *appChange) unwantedImages(wanted []wantedObject) (names []string) {
 		allowed := slices.Concat(promotion.ContainersOf(w.Object), promotion.ContainersOf(after))
 		for _, c := range containers {
 			if c.Workload == w.Object.ID && !slices.Contains(allowed, c) {
-				names = append(names, w.app.hide(c.Name)+" in "+w.Name())
+				names = append(names, phrase.Named("the container", w.app.hide(c.Name))+" in "+w.Name())
 			}
 		}
 		isWanted[w.Object.ID] = true
@@ -77,7 +77,7 @@ func (a *appChange) unwantedImages(wanted []wantedObject) (names []string) {
 		choices := group.Where(mayHave, isSame)
 		hasImage := func(choice promotion.Container) bool { return choice.Image.String() == c.Image.String() }
 		if !isWanted[c.Workload] && len(choices) > 0 && !slices.ContainsFunc(choices, hasImage) {
-			names = append(names, a.hide(c.Name+" in "+workload.NameOf(c.Workload)))
+			names = append(names, phrase.Named("the container", a.hide(c.Name))+" in "+a.hide(workload.NameOf(c.Workload)))
 		}
 	}
 	return names

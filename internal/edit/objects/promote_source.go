@@ -110,7 +110,7 @@ func (s *imageSource) checkBranch(ctx context.Context, target *renderedApp) erro
 	}
 	for _, r := range group.Where(s.apps, func(r *renderedApp) bool { return r.Argo != nil }) {
 		if branch := r.Argo.Pair.BranchApartFrom(ctx, target.Argo.Pair); branch != "" {
-			return fmt.Errorf("%s tracks the branch %s, so the work tree does not show its images; pass --from %s", s.name, branch, r.Argo.Pair.NameOnBranch(ctx, branch))
+			return fmt.Errorf("the app %q deploys from the branch %q, and not from your work tree; pass --from %s", s.name, branch, r.Argo.Pair.NameOnBranch(ctx, branch))
 		}
 	}
 	return nil

@@ -19,7 +19,7 @@ func withPodTemplates(targets []Target) ([]Target, error) {
 		}
 		source, isRendered := t.podTemplate()
 		if !isRendered {
-			return nil, fmt.Errorf("%s gets its pod template from %s, which %s does not render; specify that workload and its app",
+			return nil, fmt.Errorf("%s gets its pod template from %s, which is not in the app %q; specify that workload and its app",
 				t.Name(), t.app.hide(name), t.app.Name)
 		}
 		targets[i] = source

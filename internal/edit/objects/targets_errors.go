@@ -64,6 +64,9 @@ func (f *finder) notFound(text string, known []Target) error {
 	if err := whyUnsearched(f.unsearched(), name.Stem(), wanted, similar); err != nil {
 		return err
 	}
+	if f.repo.IsNarrowed { // Another app may well have the object.
+		wanted += " among the apps that --app selects"
+	}
 	hint := cmp.Or(finding.Prose(f.repo.Similar(text)), "; print the objects of an app with "+finding.Command("kubectl apl render APP"))
 	if similar != "" {
 		hint = finding.Prose("; did you mean " + similar + "?")

@@ -21,7 +21,7 @@ func (t Target) explain(err error) error {
 	if !ok {
 		return fmt.Errorf("%s: %w", t.Name(), err)
 	}
-	cause := fmt.Errorf("%s in the app %s: %w", t.Name(), t.app.Name, err)
+	cause := fmt.Errorf("cannot change %s in the app %q, because %w", t.Name(), t.app.Name, err)
 	if _, isPatched := workload.PatchOf(t.Object); !isPatched {
 		return finding.Errorf("%w; change the object with %s", cause, t.editCommand())
 	}
@@ -79,7 +79,7 @@ func (f *finder) unmovedCollector(name workload.Name, known []Target) finding.Ad
 		}
 		hasMoved := slices.ContainsFunc(moved, func(artifacts app.ID) bool { return artifactapps.Owner(artifacts) == c.app.ID })
 		if !hasMoved && c.app.Chart.FilesWith(crd) != nil {
-			const advice = ". It looks like a pod of %s, which may be among the extra objects of %s that are not in git yet; to plan their move to git, run %s"
+			const advice = ". It looks like a pod of %s, which is not in git and may belong to the app %q. To preview moving it to git, run %s"
 			return finding.Advicef(advice, workload.NameOf(collector), ref.Name, finding.Command("kubectl apl migrate", ref.Name, "--with-artifacts", "--dry-run"))
 		}
 	}

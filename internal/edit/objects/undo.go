@@ -85,7 +85,7 @@ func (r UndoRequest) evaluate(ctx context.Context, repo appedit.Repo) (e evaluat
 		}
 		apps = append(apps, a)
 		for _, conflict := range a.Conflicts {
-			e.missed = append(e.missed, a.missed(conflict.ID, conflict.Path, "a later commit has changed it again"))
+			e.missed = append(e.missed, a.missed(conflict.ID, conflict.Path, "the undo would overwrite a change of a later commit"))
 		}
 		for _, id := range a.Added {
 			e.missed = append(e.missed, a.missed(id, nil, "reverting would remove this object from other apps too, because its file is shared"))

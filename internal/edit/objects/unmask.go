@@ -54,7 +54,7 @@ func (u *unmasker) value(at treediff.Path, saved, draft, rendered any) (any, err
 	case keysearch.HasMask(draft) && !values.Equal(draft, rendered):
 		u.recordReplaced(at)
 	case masksOf(saved) > masksOf(draft):
-		return nil, fmt.Errorf("%s is set to %s, which is only a placeholder for a secret; do not copy or move masked values, or reference a Secret instead", itempath.String(at), urlmask.Mask)
+		return nil, fmt.Errorf("%s contains %s, which is only a placeholder for a secret; masked values cannot be copied or moved, so reference a Secret instead", itempath.String(at), urlmask.Mask)
 	}
 	return saved, nil
 }

@@ -63,7 +63,7 @@ func TestFindField(t *testing.T) {
 		"an operator's pod":                 {object: "db-1", typed: "spec.nodeSelector.pool", want: "spec.affinity.nodeSelector.pool"},
 		"an operator's replicas":            {object: "cluster/db", typed: "replicas", want: "spec.instances"},
 		"a resource's own missing field":    {object: "db-1", typed: "spec.resources.limits.cpu", want: "spec.resources.limits.cpu"},
-		"a field that the operator sets":    {object: "db-1", typed: "spec.containers[0].command", wantError: "it has no field for command"},
+		"a field that the operator sets":    {object: "db-1", typed: "spec.containers[0].command", wantError: `it has no field "command"`},
 		"an operator's order is not known":  {object: "db-1", typed: "spec.containers[1].image", wantError: "as in spec.containers[name=postgres]"},
 		"a listed container":                {object: "prometheus-po-0", typed: "spec.containers[name=auth].args", want: "spec.containers[name=auth].args"},
 		"a sidecar of the operator":         {object: "prometheus-po-0", typed: "spec.containers[name=thanos-sidecar].image", want: "spec.thanos.image"},
@@ -73,7 +73,7 @@ func TestFindField(t *testing.T) {
 		"a collector's sidecar":             {object: "web" + pod, typed: "spec.containers[name=otc-container].image", wantError: "name opentelemetrycollector/traces instead"},
 		"a target allocator":                {object: "logs-targetallocator" + pod, typed: "memory", want: "spec.targetAllocator.resources.limits.memory"},
 		"a part of Knative":                 {object: "webhook" + pod, typed: "resources.limits.memory", want: "spec.workloads[name=webhook].resources[0].limits.memory"},
-		"a part of Knative without entries": {object: "controller" + pod, typed: "limits.memory", wantError: "it has no field for resources"},
+		"a part of Knative without entries": {object: "controller" + pod, typed: "limits.memory", wantError: `it has no field "resources"`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			typed := workload.ParseName(tc.object)

@@ -181,7 +181,7 @@ func (r Request) chooseInAddOns(ctx context.Context) (*objecthistory.Undo, error
 func (r Request) errNoChange(what string, names []string) error {
 	subject := phrase.Join(" of ", what, strings.Join(names, " and "))
 	noCommit := phrase.Join(" ", "no commit", r.Commit)
-	return finding.Errorf("%s in this clone changes %s; %s lists its commits", noCommit, subject, finding.Command("kubectl apl history"))
+	return finding.Errorf("%s in this clone has changed any %s; to list the commits, run %s", noCommit, subject, finding.Command("kubectl apl history"))
 }
 
 // whyNotLast returns a function that chooses the last change again in a later commit. The function returns a clause if that is no

@@ -96,7 +96,7 @@ func (e editor) refuseConflict(ctx context.Context, c conflict) error {
 	if c.commit != "" {
 		by = fmt.Sprintf("the later commit %.10s", c.commit)
 	}
-	c.Reason = by + " has changed it again [" + RuleOverwrites + "]"
+	c.Reason = "the undo would overwrite a change of " + by + " [" + RuleOverwrites + "]"
 	next := "preview an undo of the later commit first: " + e.change.command(c.commit)
 	if c.commit == "" {
 		next = "see the later change, and the earlier value: " + finding.Command("kubectl apl history", c.App)
@@ -104,7 +104,7 @@ func (e editor) refuseConflict(ctx context.Context, c conflict) error {
 	if err := e.refuse(ctx, c.MissedField, next); err != nil {
 		return err
 	}
-	e.Refusal = phrase.Join(" ", c.Object, c.Field) + ": " + by + " has changed it again"
+	e.Refusal = by + " also changed " + phrase.Join(" of ", c.Field, c.Object)
 	return nil
 }
 

@@ -96,7 +96,7 @@ func Prepare(ctx context.Context, request Request) (*Result, error) {
 	revertsAnUndo := c.overrides != nil && c.overrides.BringsBack != ""
 	asksFirst := revertsAnUndo && request.Commit == "" && request.Confirm != nil
 	if asksFirst {
-		if err := request.Confirm(ctx, "The last change was an undo. Reapply the change of "+c.overrides.BringsBack+"? [y/N]"); err != nil {
+		if err := request.Confirm(ctx, "The last change reverted commit "+c.overrides.BringsBack+". Apply "+c.overrides.BringsBack+" again? [y/N]"); err != nil {
 			return nil, fmt.Errorf("%w; nothing was written", err)
 		}
 	}
@@ -135,7 +135,7 @@ func (c change) describe(request appedit.EditRequest) *Result {
 	r.Request.Reason, r.Request.Mark = messageOf(request.Reason, commit.Subject, mark)
 	r.Preface = fmt.Sprintf(`This reverts commit %.10s by %s, "%s".`, commit.ID, commit.Author, commit.Subject)
 	if undone := c.bringsBack(); undone != "" {
-		r.Caution = "You are reverting an undo, so this restores the change of commit " + undone + "."
+		r.Caution = "That commit was an undo, so this restores the change of commit " + undone + "."
 	}
 	if c.objects != nil {
 		const format = "Nothing to do: the fields that %.10s has changed in %s already have their earlier values."

@@ -163,7 +163,7 @@ func (f undoFinder) newest(ctx context.Context, edits []*commit) (*Undo, error) 
 		return nil, err
 	}
 	if merged := byMerges[0]; merged.ID != newest.ID {
-		return nil, finding.Errorf("cannot tell which change is the last, because commit %.10s is newer, but commit %.10s was merged after it; choose one with --commit (%s lists them)",
+		return nil, finding.Errorf("two commits could be the last change: %.10s was committed last, and %.10s was merged last; choose one with --commit (%s lists them)",
 			newest.ID, merged.ID, finding.Command("kubectl apl history"))
 	}
 	return f.invert(ctx, newest)

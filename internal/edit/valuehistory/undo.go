@@ -37,7 +37,7 @@ func (h *History) undo(n *node, entry *Entry, changes []change, dir string) (com
 	case flags != "" && isOnlyValues:
 		return finding.Command("kubectl apl values "+target+flags, "--push"), note
 	case entry.Event == Added, entry.Event == Returned:
-		return finding.Command("kubectl apl rollback", target, "--push"), "The rollback command undoes the app's migration, so its values are inline in the live Application again."
+		return finding.Command("kubectl apl rollback", target, "--push"), "The rollback command undoes the app's migration: it moves the values from git back into the live Application."
 	case entry.Cause == Rollback:
 		return finding.Command("kubectl apl migrate", target, "--push"), ""
 	case n.isUpgrade():
@@ -84,7 +84,7 @@ func (h *History) undoFlags(changes []change) (flags, note string, overwrites bo
 	}
 	overwrites = len(overwritten) > 0
 	if overwrites {
-		laterNote = "This also undoes later changes to " + phrase.List(overwritten, maxNamed) + ". Review the result before you push."
+		laterNote = "This also undoes later changes to the " + phrase.AllNamed("key", overwritten, maxNamed) + ". Review the result before you push."
 	}
 	return strings.Join(list, ""), phrase.Join(" ", laterNote, pinNote, nullNote, repeatNote), overwrites
 }

@@ -79,7 +79,7 @@ func mishandledLists(request dryrun.Request, gvk schema.GroupVersionKind) (probl
 		if values.Differs(request.Before, request.Object, list) {
 			problems = append(problems, dryrun.Problem{
 				Type: dryrun.Suspect, At: list, Next: "keep one entry for each name, and check the live object after the sync",
-				Message:      "the old or the new list has a duplicate entry, so client-side apply may keep the old value or drop the entry",
+				Message:      "this list has or had a duplicate entry, so client-side apply may keep the old value or drop the entry",
 				HadDuplicate: slices.ContainsFunc(earlier, func(other values.Path) bool { return slices.Equal(other, list) }),
 			})
 		}

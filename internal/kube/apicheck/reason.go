@@ -32,12 +32,12 @@ func reason(err *field.Error, manifests ...map[string]any) string {
 	detail := schemaPrefix.ReplaceAllString(firstLine(err.Detail), "")
 	detail = afterRule.ReplaceAllString(detail, "$2")
 	if constants.MatchString(detail) && err.Type != field.ErrorTypeNotSupported {
-		return label + ": " + detail
+		return label + " (" + detail + ")"
 	}
 	switch err.Type {
 	case field.ErrorTypeNotSupported:
 		// The detail lists constants only.
-		return strings.TrimSuffix(label+"; "+detail, "; ")
+		return strings.TrimSuffix(label+" ("+detail+")", " ()")
 	case field.ErrorTypeInvalid, field.ErrorTypeTypeInvalid, field.ErrorTypeForbidden, field.ErrorTypeTooLong, field.ErrorTypeTooMany:
 		return cmp.Or(hideValues(detail, err, manifests), label)
 	}

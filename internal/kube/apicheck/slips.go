@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -18,7 +19,7 @@ func outsideMetadata(object map[string]any, gvk schema.GroupVersionKind) (proble
 		isOwnField := key == "labels" && gvk.Group == "template.openshift.io"
 		if object[key] != nil && !isOwnField {
 			problems = append(problems, dryrun.Problem{
-				Type: dryrun.Suspect, At: values.Path{}.Key(key), Message: "the field " + key + " has no effect outside metadata", Next: "indent it below metadata",
+				Type: dryrun.Suspect, At: values.Path{}.Key(key), Message: "the field " + phrase.Quote(key) + " has no effect, because it is not nested under metadata", Next: "indent it below metadata",
 			})
 		}
 	}
@@ -31,7 +32,7 @@ func inBuiltInGroup(gvk schema.GroupVersionKind) []dryrun.Problem {
 		return nil
 	}
 	return []dryrun.Problem{{
-		Type: dryrun.Suspect, At: values.Path{}.Key("apiVersion"), Next: "kubectl api-resources lists the apiVersion of each kind",
+		Type: dryrun.Suspect, At: values.Path{}.Key("apiVersion"), Next: "correct the apiVersion; to look it up, run kubectl api-resources",
 		Message: "Kubernetes has no kind " + gvk.Kind + " in the API version " + gvk.GroupVersion().String(),
 	}}
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -45,7 +46,7 @@ type Refusal struct {
 }
 
 func (p Project) refusal(at values.Path, format string, args ...any) Refusal {
-	return Refusal{At: at, Message: "the AppProject " + p.Name + " does not permit " + fmt.Sprintf(format, args...)}
+	return Refusal{At: at, Message: phrase.Named("the AppProject", p.Name) + " does not permit " + fmt.Sprintf(format, args...)}
 }
 
 // RefusesApp returns what the project has against the spec of an Application. With any refusal, Argo CD does not even

@@ -142,7 +142,7 @@ func (c *checker) advice(value any, want plain) string {
 	written, _ := value.(string)
 	switch {
 	case c.templated && strings.Contains(written, "{{"):
-		return "only strings can be templated; set the field in spec.templatePatch, with goTemplate: true"
+		return "to template a field that is not a string, move it to spec.templatePatch and set goTemplate: true"
 	case want == text && !matches(value, anyMap) && !matches(value, anyList):
 		return "put it in quotes"
 	case want == boolean && (written == "true" || written == "false"), want == integer && isInteger(json.Number(written)):

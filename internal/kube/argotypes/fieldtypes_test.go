@@ -30,7 +30,7 @@ func TestProblems(t *testing.T) {
 		want           []string
 	}{
 		"Templated": {"a set cannot template a boolean", set("", "source: {repoURL: u, helm: {skipCrds: '{{ .skip }}'}}"), []string{
-			"spec.template.spec.source.helm.skipCrds: expected a boolean, but got a string; only strings can be templated; set the field in spec.templatePatch, with goTemplate: true"}},
+			"spec.template.spec.source.helm.skipCrds: expected a boolean, but got a string; to template a field that is not a string, move it to spec.templatePatch and set goTemplate: true"}},
 		"NoSet": {"an Application has no templatePatch", application("syncPolicy: '{{ .policy }}'"), []string{
 			"spec.syncPolicy: expected a map, but got a string; fix the type"}},
 		"Quotes": {"problems are sorted, and have no values", application("source: {repoURL: u, targetRevision: 1.10, directory: {recurse: 'true'}}, revisionHistoryLimit: '3'"), []string{

@@ -28,9 +28,9 @@ func (t Target) usualGroup() string { return usualGroups()[t.Kind] }
 // GroupAdvice says which API group a reference to the target has to name.
 func (t Target) GroupAdvice() string {
 	if t.usualGroup() == coreGroup {
-		return `set the group to ""`
+		return `set the group of the reference to ""`
 	}
-	return "set the group to " + t.usualGroup()
+	return "set the group of the reference to " + t.usualGroup()
 }
 
 // MayNameOtherKind reports whether the group of a reference can be that of another project's kind with the same name, such as the

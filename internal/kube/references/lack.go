@@ -1,11 +1,14 @@
 package references
 
 import (
+	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -56,19 +59,40 @@ func (r Reference) Lack(alike []Offer) string {
 		cause, _ := r.Denial()
 		return cause
 	case r.HasWrongGroup(alike):
-		return "the " + r.String() + " is not in the API group " + r.OtherGroup
+		return "the reference looks for the " + r.String() + " in the wrong API group, " + r.OtherGroup
 	case r.Kind == Pod && hasObject:
-		return "the selected pods have no " + r.Part
+		return "the selected pods have no " + partWords(r.Part)
 	case r.Kind == Pod:
 		return "no pods have the labels that the Service selects"
 	case r.Kind == SelectedService && hasObject:
-		return "the selected Services have no " + r.Part
+		return "the selected Services have no " + partWords(r.Part)
 	case r.Kind == SelectedService:
 		return "no Service has the labels that it selects"
 	case hasObject:
-		return "the " + r.String() + " has no " + r.Part
+		return "the " + r.String() + " has no " + partWords(r.Part)
 	case r.IsAtProxy && !r.InAnyNamespace():
 		return "no app provides the " + r.String() + " in the namespace " + r.Namespace + ", where the Gateway's proxy runs"
 	}
 	return "no app provides the " + r.String()
+}
+
+// partWords returns a part such as "key password" for use in a sentence, as in `key "password"`. A port number gets no quotes.
+func partWords(part string) string {
+	noun, name, _ := strings.Cut(part, " ")
+	if _, err := strconv.Atoi(name); err == nil {
+		return part
+	}
+	return phrase.Named(noun, name)
+}
+
+// Choices says which keys or ports there are, as in `available: key "user" and key "pass"`. It names no more than limit parts.
+func Choices(parts []string, limit int) string {
+	var named []string
+	for _, part := range parts[:min(len(parts), limit)] {
+		named = append(named, partWords(part))
+	}
+	if more := len(parts) - limit; more > 0 {
+		named = append(named, strconv.Itoa(more)+" more")
+	}
+	return "available: " + cmp.Or(phrase.And(named), "none")
 }

@@ -38,12 +38,12 @@ func (r Reference) NeedsPermit() bool { return r.use != use{} }
 // Denial says that a reference lacks its permission, and what gives it.
 func (r Reference) Denial() (cause, next string) {
 	u := r.use
-	user := "the " + u.kind + "s of the namespace " + u.namespace
+	user := u.kind + "s from " + phrase.Named("the namespace", u.namespace)
 	if r.Kind == grant {
 		return fmt.Sprintf("no ReferenceGrant lets %s use the %s", user, u.target), "add one to the namespace " + r.Namespace
 	}
-	cause = fmt.Sprintf("no %s of the %s admits %s", phrase.Join(" ", "listener", u.listener), u.target, user)
-	return phrase.Join(" for ", cause, u.hosts), "check the listener's hostname and allowedRoutes"
+	listener := phrase.Join(" for ", phrase.Join(" ", "listener", u.listener), u.hosts)
+	return fmt.Sprintf("the %s has no %s that allows %s", u.target, listener, user), "check the listener's hostname and allowedRoutes"
 }
 
 // permitsFor returns the permissions that an object needs for one of its references. The fields are those beside the name.

@@ -197,7 +197,7 @@ func SealOf(o manifest.Object) (seal Seal) {
 	case hasScope("namespace-wide"):
 		seal.For = "the namespace " + o.ID.Namespace
 	default:
-		seal.For = o.ID.Namespace + "/" + o.ID.Name
+		seal.For = "the Secret " + o.ID.Namespace + "/" + o.ID.Name
 	}
 	return seal
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -65,7 +66,7 @@ func (r Reference) Replaces(before, after []Reference) (replaced []Reference) {
 // InAnyNamespace reports whether the namespace of the target is unknown, so that an object in any namespace counts.
 func (r Reference) InAnyNamespace() bool { return r.IsAtProxy && r.Namespace == "" }
 
-func (t Target) String() string { return t.Kind + " " + t.Name }
+func (t Target) String() string { return phrase.Named(t.Kind, t.Name) }
 
 // From returns the references of an object, apart from the optional ones and those to objects that every cluster has.
 func From(o manifest.Object) (references []Reference) {

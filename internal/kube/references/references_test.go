@@ -72,7 +72,7 @@ func TestFrom(t *testing.T) {
 	} {
 		var got []string
 		for _, r := range From(parse(t, c.kind, c.rest)) {
-			got = append(got, strings.TrimSpace(r.Namespace+"/"+r.String()+" "+r.Part))
+			got = append(got, strings.TrimSpace(r.Namespace+"/"+r.Kind+" "+r.Name+" "+r.Part))
 		}
 		if strings.Join(got, "; ") != c.want {
 			t.Errorf("%s %s: got %q, want %q", c.kind, c.rest, got, c.want)

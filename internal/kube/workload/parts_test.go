@@ -104,11 +104,11 @@ func TestWantedOfParts(t *testing.T) {
 		{"env webhook A-", workload.Flags{}, ""},
 		{"env activator A=b", workload.Flags{Container: "side"}, "no container is named side. Its container is activator"},
 		{"replicas activator 2", workload.Flags{}, "spec.workloads[name=activator].replicas=2"},
-		{"image activator activator=x", workload.Flags{}, "it has no field for image"},
+		{"image activator activator=x", workload.Flags{}, `it has no field "image"`},
 		{"replicas knativeserving/serving 2", workload.Flags{}, "it creates several Deployments; name one, such as deployment/activator"},
 		{"resources metrics-targetallocator", memory, `spec.targetAllocator.resources={"limits":{"memory":"1Gi"}}`},
 		{"resources metrics-collector-0", memory, `spec.resources={"limits":{"memory":"1Gi"}}`},
-		{"resources edge-istio", memory, "it has no field for resources"},
+		{"resources edge-istio", memory, `it has no field "resources"`},
 		{"pod-annotation gateway/edge a=b", workload.Flags{}, `spec.infrastructure={"annotations":{"a":"b"}}`},
 		{"image ksvc/hello user-container=b", workload.Flags{}, `spec.template.spec.containers[0].image="b"`},
 	} {

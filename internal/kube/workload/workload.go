@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -39,7 +40,7 @@ type object struct {
 // NoFieldError says that an object has no place for a field of its pods.
 type NoFieldError struct{ Field string }
 
-func (e NoFieldError) Error() string { return "it has no field for " + e.Field }
+func (e NoFieldError) Error() string { return "it has no field " + phrase.Quote(e.Field) }
 
 // place is a field that may be missing, by the map that holds it.
 type place struct {
@@ -96,7 +97,7 @@ func (o object) places(f field) ([]place, error) {
 	case !isKnown:
 		return o.placesInUnknown(f)
 	case f == replicas && k.controller == knative:
-		return nil, fmt.Errorf("%w, because Knative scales it by annotations such as autoscaling.knative.dev/min-scale", NoFieldError{Field: string(f)})
+		return nil, fmt.Errorf("%w (Knative scales it by annotations such as autoscaling.knative.dev/min-scale)", NoFieldError{Field: string(f)})
 	case f == replicas && k.replicas == "":
 		return nil, errors.New("it has no replicas")
 	case f == replicas:

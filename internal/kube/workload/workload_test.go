@@ -127,7 +127,7 @@ func TestWanted(t *testing.T) {
 		{"pod-annotation logs a=b", workload.Flags{}, `spec.podAnnotations={"a":"b"}`},
 		{"replicas logs 3", workload.Flags{}, "it has no replicas"},
 		{"replicas queue 3", workload.Flags{}, "spec.replicas=3"},
-		{"node-selector queue a=b", workload.Flags{}, "it has no field for nodeSelector"},
+		{"node-selector queue a=b", workload.Flags{}, `it has no field "nodeSelector"`},
 	} {
 		words := strings.Fields(tc.line)
 		subcommand := workload.Subcommands()[slices.IndexFunc(workload.Subcommands(), func(s workload.Subcommand) bool { return s.Name == words[0] })]

@@ -226,33 +226,33 @@ func TestParseErrors(t *testing.T) {
 		"AliasCycle": {
 			reason: "A map cannot merge itself.",
 			text:   "---\n---\ninputs: &i\n  <<: *i\n",
-			want:   []string{".apl.yaml:4:7: invalid YAML: anchor value contains itself; write the values out without aliases"},
+			want:   []string{".apl.yaml:4:7: invalid YAML (anchor value contains itself); write the values out without aliases"},
 		},
 		"AliasBomb": {
 			reason: "Aliases are bounded as in a values file.",
 			text:   "exclude:\n- &e {app: a/b, reason: " + strings.Repeat("x", 1<<19) + "}\n" + strings.Repeat("- *e\n", 1000),
-			want:   []string{".apl.yaml:3:3: invalid YAML: the YAML is larger than 64 MiB with aliases expanded; write the values out without aliases"},
+			want:   []string{".apl.yaml:3:3: the YAML is larger than 64 MiB with aliases expanded; write the values out without aliases"},
 		},
 		"Tab": {
 			reason: "A tab is named, since an editor does not show it.",
 			text:   "inputs:\n\tapps: app\n",
-			want:   []string{".apl.yaml:2:1: invalid YAML: found a tab; YAML requires spaces"},
+			want:   []string{".apl.yaml:2:1: found a tab; YAML requires spaces"},
 		},
 		"NoBreakSpace": {
 			reason: "So is a pasted space, although the parser stops a line later.",
 			text:   "inputs:\n  apps:\u00a0app\n  defaults: d\n",
-			want: []string{".apl.yaml:3:3: invalid YAML: mapping values are not allowed in this context; on line 2 " +
-				"a non-breaking or wide space (U+00A0), as pasted from a web page, is read as part of the text; type it again"},
+			want: []string{".apl.yaml:3:3: invalid YAML (mapping values are not allowed in this context); on line 2, " +
+				"YAML reads a non-breaking or wide space (U+00A0) as ordinary text; replace it with a normal space"},
 		},
 		"UTF16": {
 			reason: "So is the encoding of a Windows shell.",
 			text:   "\xff\xfe{\x00}\x00",
-			want:   []string{".apl.yaml:1:1: invalid YAML: the file contains a NUL character, so it is probably UTF-16; save it as UTF-8"},
+			want:   []string{".apl.yaml:1:1: the file contains a NUL character, so it is probably UTF-16; save it as UTF-8"},
 		},
 		"Conflict": {
 			reason: "So are the markers that git leaves.",
 			text:   "helm: 3\n<<<<<<< HEAD\nrules: []\n=======\n>>>>>>> main\n",
-			want:   []string{".apl.yaml:2:1: invalid YAML: unresolved merge conflict; keep one side, and remove the markers"},
+			want:   []string{".apl.yaml:2:1: unresolved merge conflict; keep one side, and remove the markers"},
 		},
 		"OddKeys": {
 			reason: "A key that is no text cannot be meant, however it reads.",
@@ -285,36 +285,36 @@ secrets:
 		"Syntax": {
 			reason: "What is no YAML is said with its line.",
 			text:   "exclude:\n- app: a/b\n\treason: x\n",
-			want: []string{".apl.yaml:3:1: invalid YAML: found a tab character that violates indentation; " +
+			want: []string{".apl.yaml:3:1: invalid YAML (found a tab character that violates indentation); " +
 				"fix the YAML near this line"},
 		},
 		"UnknownAlias": {
 			reason: "A value that begins with a star is an alias to YAML; it is not repeated, as it may be no such thing.",
 			text:   "exclude:\n- app: a/b\n  reason: *important\n",
-			want: []string{".apl.yaml:3:11: invalid YAML: unknown anchor referenced; " +
+			want: []string{".apl.yaml:3:11: invalid YAML (unknown anchor referenced); " +
 				`a string that starts with "*" needs quotes`},
 		},
 		"FirstLine": {
 			reason: "A file that stops in the middle is said to.",
 			text:   "{",
-			want:   []string{".apl.yaml:1:1: invalid YAML: did not find expected node content; fix the YAML near this line"},
+			want:   []string{".apl.yaml:1:1: invalid YAML (did not find expected node content); fix the YAML near this line"},
 		},
 		"BadBytes": {
 			reason: "What is no text is said to be none.",
 			text:   "exclude: \x01\n",
-			want:   []string{".apl.yaml:1:1: invalid YAML: control characters are not allowed; fix the YAML near this line"},
+			want:   []string{".apl.yaml:1:1: invalid YAML (control characters are not allowed); fix the YAML near this line"},
 		},
 		"NotUTF8": {
 			reason: "Neither is what is written in another encoding.",
 			text:   "exclude: # \xe9\n",
-			want:   []string{".apl.yaml:1:12: invalid YAML: the text is not UTF-8; save it as UTF-8"},
+			want:   []string{".apl.yaml:1:12: the text is not UTF-8; save it as UTF-8"},
 		},
 		"SyntaxAfterDocument": {
 			reason: "A syntax error behind the first document does not pass, and hides no other problem.",
 			text:   "excludes: []\n---\na: [\n",
 			want: []string{
 				`.apl.yaml:1:1: the file has an unknown key "excludes"; the known keys are exclude, secrets, rules, inputs, argocd, helm, preview, recording`,
-				".apl.yaml:3:1: invalid YAML: did not find expected node content; fix the YAML near this line",
+				".apl.yaml:3:1: invalid YAML (did not find expected node content); fix the YAML near this line",
 			},
 		},
 		"TooLarge": {

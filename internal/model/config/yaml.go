@@ -50,7 +50,7 @@ func syntaxProblem(text []byte) Problem {
 	if !ok {
 		return Problem{Message: "invalid YAML", Next: "write the file as one YAML map"}
 	}
-	return Problem{at.Line, at.Column, "invalid YAML: " + at.Cause(), finding.Prose(cmp.Or(at.Hint, "fix the YAML near this line"))}
+	return Problem{at.Line, at.Column, at.Cause(), finding.Prose(cmp.Or(at.Hint, "fix the YAML near this line"))}
 }
 
 // expand replaces each alias below root with a copy of its anchor's node, at the alias's position. It reports a problem

@@ -212,7 +212,7 @@ func (n node) checkURLs() {
 
 // failCredentials also masks the file's URLs for excerpts, which would show a token of no known shape.
 func (n node) failCredentials() {
-	n.fail("the URL holds credentials", "move them to a repository Secret of Argo CD")
+	n.fail("the URL holds credentials", "move the credentials to an Argo CD repository Secret")
 	n.file.fleet.texts.Store(n.file.doc.Name, []byte(urlmask.Text(string(n.file.text))))
 }
 

@@ -83,7 +83,7 @@ func (f *Fleet) checkIdentity(app string, own node) {
 	other, has := f.appIdentities[app]
 	for _, key := range []string{"appName", "appRepoUrl"} {
 		if own.child(key).text() == "" && (!has || other.child(key).text() == "") {
-			own.warn("platformIdentity."+key+" is missing, and the ground chart fails without it",
+			own.warn("platformIdentity."+key+" is missing, and the chart \"ground\" fails without it",
 				finding.Prose("set it in tenants/"+app+"/identity.yaml or in "+AppFile))
 			return
 		}

@@ -37,7 +37,7 @@ func (f *Fleet) Validate(ctx context.Context, r Renderer, settings *config.Confi
 	}
 	if name, tag, _ := splitImage(f.validator.text()); name != "" && tag != f.defaults.Chart[Revision] {
 		result.Findings = append(result.Findings, f.validator.finding(finding.Finding{Rule: ruleValidator, Severity: finding.Error,
-			Message: fmt.Sprintf("the validator has tag %q, but the default chart is at %s", tag, f.defaults.Chart[Revision]),
+			Message: fmt.Sprintf("the validator has the tag %q, but must have the same version as defaultChart, which is %s", tag, f.defaults.Chart[Revision]),
 			Next:    finding.Prose("write " + name + ":" + f.defaults.Chart[Revision])}))
 	}
 	result.Findings = append(result.Findings, f.newProjectCheck(Cluster{}).all()...)
@@ -94,7 +94,7 @@ func (c checker) environment(ctx context.Context, e *Environment, checked *[]fin
 	files, err := c.valueFiles(ctx, c.Renderer, e)
 	if err != nil && (c.Charts != nil || !errors.Is(err, chart.ErrOffline)) {
 		return []finding.Finding{{Rule: ruleRender, Severity: finding.Error, App: e.ID(), File: cmp.Or(e.identity, e.declared).file.doc.Name,
-			Message: "cannot read the values: " + err.Error(), Next: "correct the error; if the app's repository is missing here, pass --fetch or clone it into the --apps folder"}}
+			Message: "cannot read the values: " + err.Error(), Next: "if the app's repository is missing here, pass --fetch or clone it into the --apps folder"}}
 	}
 	if err == nil && len(files) == 0 && e.gitopsRepo() != "" { // Argo CD silently ignores a wrong folder
 		found = append(found, finding.Finding{Rule: ruleRender, Severity: finding.Warning, App: e.ID(), File: e.identity.file.doc.Name,
@@ -127,7 +127,7 @@ func (c checker) environment(ctx context.Context, e *Environment, checked *[]fin
 	if e.Pending != nil {
 		for _, f := range c.checkChart(ctx, e, *e.Pending, layers) {
 			if !slices.Contains(found, f) {
-				f.Message = "after the pending upgrade to " + strconv.Quote(e.Pending.Chart[Revision]) + ", " + f.Message
+				f.Message = f.Message + " (for the pending upgrade to " + strconv.Quote(e.Pending.Chart[Revision]) + ")"
 				found = append(found, f)
 			}
 		}

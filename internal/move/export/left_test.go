@@ -75,7 +75,7 @@ func TestTrackingUnknown(t *testing.T) {
 func TestSuggestsApp(t *testing.T) {
 	c := holding(t, `{items: [{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: docs-wiki, namespace: argocd},
 	 spec: {destination: {namespace: docs}, source: {path: charts/wiki, helm: {releaseName: wiki}}}}]}`)
-	for typed, want := range map[string]string{"docs/wikki": "did you mean docs/wiki?", "mail/relay": "the apps are docs/wiki"} {
+	for typed, want := range map[string]string{"docs/wikki": "did you mean docs/wiki?", "mail/relay": "the known apps are docs/wiki"} {
 		wanted := kinds(t, export.Platform, "Application")
 		wanted.Apps = []string{typed}
 		if _, err := run(t, c, wanted); err == nil || !strings.HasSuffix(err.Error(), want) {

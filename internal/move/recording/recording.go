@@ -19,6 +19,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/cluster/preflight"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/backup"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/valuefile"
@@ -167,8 +168,8 @@ func readWith(name string, read Files) (*Cluster, error) {
 	encoded, errFacts := read(factsFile)
 	text, errText := read(ApplicationsFile)
 	if errors.Is(errFacts, fs.ErrNotExist) {
-		return nil, finding.Errorf("%s %w: it lacks %s; if .gitignore excludes that file, run git add -f %s, and otherwise run %s",
-			name, ErrMissing, factsFile, name, finding.Command("kubectl apl record"))
+		return nil, finding.Errorf("%s %w of a cluster, because it lacks %s. If .gitignore excludes that file, run git add -f %s. Otherwise, run %s",
+			phrase.Named("the folder", name), ErrMissing, factsFile, name, finding.Command("kubectl apl record"))
 	}
 	if err := errors.Join(errFacts, errText); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("read the recording: %w", err)

@@ -64,7 +64,7 @@ func (r *reporter) dropSource(a *App, code controllerstatus.Reason, why string) 
 func (r *reporter) notSynced(name string, e evidence) reason {
 	root := r.in.RootApp
 	held := r.notPushed(name)
-	noRoot := "the cluster has no Application " + root + ", which would sync the app from git"
+	noRoot := "not synced from git, because the root app " + root + " is missing from the cluster"
 	switch {
 	case e.root == nil && e.file && held.waits && (r.pushed != nil || r.committed != nil && !r.committed[name]):
 		return reason{held.code, "its Application file " + held.why, held.next, true}

@@ -44,7 +44,7 @@ func TestWatch(t *testing.T) {
 			return w.Begin(t.Context(), []*argocd.Application{rootOf(automated...), fixture.Application(t, moved), fixture.Application(t, other)})
 		}, map[string]string{}},
 		{"the root app is gone", func() (*status.Report, error) { return w.Change(t.Context(), rootOf(), true) },
-			map[string]string{"docs/wiki": "adopted: the cluster has no Application gitops-ns-argocd, which would sync the app from git"}},
+			map[string]string{"docs/wiki": "adopted: not synced from git, because the root app gitops-ns-argocd is missing from the cluster"}},
 		{"an app is gone", func() (*status.Report, error) { return w.Change(t.Context(), fixture.Application(t, other), true) },
 			map[string]string{"docs/notes": "inline: the Application docs-notes is gone"}},
 		{"and stays so", func() (*status.Report, error) { return w.Change(t.Context(), fixture.Application(t, moved), false) }, map[string]string{}},

@@ -106,7 +106,7 @@ func guessKustomization(s *graph.Side, dir string) *guess {
 	if k := s.Kustomizations().ByFolder[dir]; k.OnlyLists && len(k.Resources) == 0 {
 		return nil
 	}
-	return &guess{dir: dir, what: "the kustomization " + dir, isKustomization: true}
+	return &guess{dir: dir, what: "the kustomization in " + folderName(dir), isKustomization: true}
 }
 
 // guessChart returns the chart of a folder with one of its files, if that is a value file, or else with its default values. It
@@ -117,9 +117,9 @@ func guessChart(s *graph.Side, dir, name string) *guess {
 	case render.IsLibrary(s.Tree, dir):
 		return nil
 	case isValueFileOf(s.Tree, dir, rest):
-		return &guess{dir: dir, what: "the chart " + dir + " with " + rest, valueFile: rest}
+		return &guess{dir: dir, what: "the chart in " + folderName(dir) + " with " + rest, valueFile: rest}
 	}
-	return &guess{dir: dir, what: "the chart " + dir + " with its default values"}
+	return &guess{dir: dir, what: "the chart in " + folderName(dir) + " with its default values"}
 }
 
 // guessFolder returns the folder of a manifest or a Jsonnet file, or nil.
@@ -135,7 +135,7 @@ func guessFolder(s *graph.Side, name string) *guess {
 	if !isSource || hasOnlyLeftovers(s, dir) || changeset.IsInChart(s.Tree, name) {
 		return nil
 	}
-	return &guess{dir: dir, what: "the folder " + dir, isFolder: true}
+	return &guess{dir: dir, what: "the manifests in " + folderName(dir), isFolder: true}
 }
 
 // hasOnlyLeftovers reports whether a folder has a kustomization, which would list all that is deployed. A base that only lists

@@ -125,7 +125,7 @@ func (r guesser) withValueFiles(ctx context.Context, chart *guess, mayBeItsFile 
 		}
 		valueFile, _ := filepath.Rel(chart.dir, name) // Both paths start at the top of the repo.
 		guesses = append(guesses, &guess{
-			dir: chart.dir, what: "the chart " + chart.dir + ", once per environment",
+			dir: chart.dir, what: "the chart in " + folderName(chart.dir) + ", once for each environment",
 			valueFile: filepath.ToSlash(valueFile), isEnvironment: true, files: chart.files,
 		})
 	}

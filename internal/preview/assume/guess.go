@@ -29,7 +29,7 @@ import (
 // guess is an Application that is not in git, and that is assumed to apply a folder.
 type guess struct {
 	dir string
-	// what names the folder in the assumption, as in "the chart apps with its default values".
+	// what names the folder in the assumption, as in `the chart in "apps" with its default values`.
 	what string
 	// valueFile is the value file of a chart, from its folder, or "".
 	valueFile string
@@ -65,6 +65,14 @@ type guess struct {
 	// pair is set once the guess is on a map, and pairs once it is loaded there. pairs also has all that the guess owns.
 	pair  *graph.Pair
 	pairs []*graph.Pair
+}
+
+// folderName names a folder of the repository in a sentence.
+func folderName(dir string) string {
+	if dir == "." {
+		return "the top folder"
+	}
+	return phrase.Quote(dir)
 }
 
 // notInName matches what a release name cannot have.
@@ -145,9 +153,9 @@ func (g *guess) assumption() result.Assumption {
 	if g.set == nil {
 		return result.Assumption{Kind: result.AssumedApplication, Detail: "an Application outside git deploys " + g.what, Flag: "-f with that Application"}
 	}
-	detail := "the ApplicationSet " + g.set.After.Name + " generates this app for "
+	detail := phrase.Named("the ApplicationSet", g.set.After.Name) + " generates this app for "
 	if g.fit.path != "" && g.variant != "" {
-		detail = "the ApplicationSet " + g.set.After.Name + " may generate this app for "
+		detail = phrase.Named("the ApplicationSet", g.set.After.Name) + " may generate this app for "
 	}
 	if g.set.After.AssumesClusters() {
 		return result.Assumption{Kind: result.AssumedClusters, Detail: detail + "clusters that are not defined in git", Flag: graph.ClustersFlag}

@@ -28,7 +28,7 @@ func (m *Map) LoadAll() (pairs []*graph.Pair, failed map[string]error) {
 	failed = map[string]error{}
 	for _, g := range deployed {
 		if g.failed != nil && g.mayLackInput(g.failed) {
-			failed[g.after.Name] = fmt.Errorf("%s does not render: %w", g.what, g.failed)
+			failed[g.after.Name] = fmt.Errorf("%s cannot be rendered: %w", g.what, g.failed)
 			continue
 		}
 		pairs = append(pairs, g.pairs...)

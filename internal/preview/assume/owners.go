@@ -162,7 +162,7 @@ func (m *Map) loadUseful(guesses []*guess, unrendered []string) (useful []*guess
 	guesses = withoutIncluded(m.ctx, guesses)
 	for _, g := range group.Where(guesses, func(g *guess) bool { return g.failed != nil }) {
 		for _, name := range g.files {
-			failed[name] = fmt.Errorf("%s does not render: %w", g.what, g.failed)
+			failed[name] = fmt.Errorf("%s cannot be rendered: %w", g.what, g.failed)
 			if g.failsInWorkTree && slices.Contains(unrendered, name) {
 				failed[name] = BrokenGuessError{Guess: g.after.Name, cause: failed[name]}
 			}

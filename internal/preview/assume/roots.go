@@ -124,6 +124,6 @@ func (g *guess) takeOwnRoot(r guesser) {
 	if after == nil || after.Name != before.Name {
 		after = before
 	}
-	g.what = "the chart " + g.dir + ", which manages its own Application"
+	g.what = "the app-of-apps chart in " + folderName(g.dir)
 	g.place(r, before, after)
 }

@@ -72,7 +72,7 @@ func testRoots(t *testing.T, cases map[string]rootCase) {
 }
 
 func TestRootCharts(t *testing.T) {
-	const withDefaults = "the chart apps with its default values"
+	const withDefaults = `the chart in "apps" with its default values`
 	web := app("web", "path: web")
 	testRoots(t, map[string]rootCase{
 		"a chart with an Application in a template": {
@@ -94,7 +94,7 @@ func TestRootCharts(t *testing.T) {
 		},
 		"a chart that renders its own Application gets that spec": {
 			base: chart("apps", "", app("root", "path: apps, helm: {parameters: [{name: web, value: enabled}]}")+"{{ if .Values.web }}\n---\n"+web+"{{ end }}"),
-			want: []guess{{"the chart apps, which manages its own Application", "root in shop, web in shop", "root in shop, web in shop"}},
+			want: []guess{{`the app-of-apps chart in "apps"`, "root in shop, web in shop", "root in shop, web in shop"}},
 		},
 		"a chart that the app of another root reads is no root": {
 			base: join(chart("apps", "", app("addons", "path: addons")), chart("addons", "", web)),
@@ -111,7 +111,7 @@ func TestRootCharts(t *testing.T) {
 }
 
 func TestRootChartsByEnvironment(t *testing.T) {
-	const each = "the chart stages, once per environment"
+	const each = `the chart in "stages", once for each environment`
 	template := app("web-{{ .Values.stage }}", `path: shop, helm: {valueFiles: ["{{ .Values.stage }}.yaml"]}`)
 	shop := join(chart("shop", "", ""), files{"shop/dev.yaml": "", "shop/prod.yaml": ""})
 	stages := join(shop, chart("stages", "stage: none", template), files{"stages/values-dev.yaml": "stage: dev"})
@@ -128,11 +128,11 @@ func TestRootChartsByEnvironment(t *testing.T) {
 		},
 		"the defaults are enough if they give working apps": {
 			base: join(stages, files{"stages/values.yaml": "stage: prod"}),
-			want: []guess{{"the chart stages with its default values", "web-prod in shop", "web-prod in shop"}},
+			want: []guess{{`the chart in "stages" with its default values`, "web-prod in shop", "web-prod in shop"}},
 		},
 		"a chart without environments keeps its failing apps": {
 			base: join(stages, files{"stages/values-dev.yaml": removed}),
-			want: []guess{{"the chart stages with its default values", "web-none in shop", "web-none in shop"}},
+			want: []guess{{`the chart in "stages" with its default values`, "web-none in shop", "web-none in shop"}},
 		},
 		"the environments replace an assumed owner that fails for want of a value": {
 			base: join(stages, chart("apps", "", app("stages", `path: stages, helm: {valueFiles: ["values-{{ .Values.stage }}.yaml"]}`))),
@@ -149,11 +149,11 @@ func TestRootChartsByEnvironment(t *testing.T) {
 		"an Application stays if the change takes its value away": {
 			base:   join(shop, chart("stages", "stage: prod", app("web", `path: shop, helm: {valueFiles: ["{{ print .Values.stage }}.yaml"]}`))),
 			change: files{"stages/values.yaml": "{}"},
-			want:   []guess{{"the chart stages with its default values", "web in shop", "web in shop"}},
+			want:   []guess{{`the chart in "stages" with its default values`, "web in shop", "web in shop"}},
 		},
 		"an optional value file may lack its word": {
 			base: join(shop, chart("stages", "", app("web", `path: shop, helm: {ignoreMissingValueFiles: true, valueFiles: ["a-{{ .Values.zone }}.yaml"]}`))),
-			want: []guess{{"the chart stages with its default values", "web in shop", "web in shop"}},
+			want: []guess{{`the chart in "stages" with its default values`, "web in shop", "web in shop"}},
 		},
 		"an environment that another one installs is no root": {
 			base: join(chart("stages", "", "{{ if .Values.stage }}\n"+template+"{{ else if .Values.all }}\n"+
@@ -179,7 +179,7 @@ func TestRootPrograms(t *testing.T) {
 		"a program that yields an Application": {
 			base:   files{"apps/all.jsonnet": rootProgram(`"shop"`)},
 			change: files{"apps/all.jsonnet": rootProgram(`"store"`)},
-			want:   []guess{{"the folder apps", "web in shop", "web in store"}},
+			want:   []guess{{`the manifests in "apps"`, "web in shop", "web in store"}},
 		},
 		"a program that yields other objects": {base: files{"apps/all.jsonnet": `{apiVersion: "v1", kind: "ConfigMap", metadata: {name: "a"}}`}},
 		"a program that needs a variable":     {base: files{"apps/all.jsonnet": rootProgram(`std.extVar("stage")`)}},
@@ -197,20 +197,20 @@ func TestRootKustomizations(t *testing.T) {
 	testRoots(t, map[string]rootCase{
 		"an overlay that patches the spec of a root": {
 			base: moved,
-			want: []guess{{"the kustomization overlay", "web in live", "web in live"}},
+			want: []guess{{`the kustomization in "overlay"`, "web in live", "web in live"}},
 		},
 		"an overlay that adds a finalizer": {
 			base: patching(`{"op": "add", "path": "/metadata/finalizers", "value": ["resources-finalizer.argocd.argoproj.io"]}`),
-			want: []guess{{"the kustomization overlay", "web in shop", "web in shop"}},
+			want: []guess{{`the kustomization in "overlay"`, "web in shop", "web in shop"}},
 		},
 		"an overlay that only the change makes rename a root": {
 			base:   join(base, files{"overlay/kustomization.yaml": "resources: [../base]"}),
 			change: files{"overlay/kustomization.yaml": "{resources: [../base], namePrefix: live-}"},
-			want:   []guess{{"the kustomization overlay", "web in shop", "live-web in shop"}},
+			want:   []guess{{`the kustomization in "overlay"`, "web in shop", "live-web in shop"}},
 		},
 		"only the topmost of two overlays": {
 			base: join(moved, files{"top/kustomization.yaml": "resources: [../overlay]"}),
-			want: []guess{{"the kustomization top", "web in live", "web in live"}},
+			want: []guess{{`the kustomization in "top"`, "web in live", "web in live"}},
 		},
 		"a kustomization that leaves its roots as they are": {base: base},
 		"an overlay that only adds a label":                 {base: patching(`{"op": "add", "path": "/metadata/labels", "value": {"a": "b"}}`)},

@@ -194,7 +194,7 @@ func Declare(tree object, file string, line int) *Declaration {
 	case kind != argocd.Kind:
 		return nil
 	case kubefields.NestedMap(tree, "spec", "destination") == nil:
-		d.Err = render.Unsupported("the Application is skipped, because it has no destination (it may only be a Kustomize patch)")
+		d.Err = render.Unsupported("the Application is skipped, because it has no destination (it is probably just a Kustomize patch)")
 	default:
 		d.App, d.Err = argocd.New(tree)
 	}

@@ -230,7 +230,7 @@ func assumptionsOf(s *render.Source) (assumptions []result.Assumption) {
 		assumptions = append(assumptions, result.Assumption{Kind: result.AssumedPlugin, Detail: "the config management plugin only runs " + s.PluginRuns + ", with its default options"})
 	}
 	if s.Encrypted != nil {
-		assumptions = append(assumptions, result.Assumption{Kind: result.AssumedEncrypted, Detail: "placeholders can stand in for the encrypted values, which are never decrypted"})
+		assumptions = append(assumptions, result.Assumption{Kind: result.AssumedEncrypted, Detail: "the encrypted values, which are never decrypted, do not affect the result"})
 	}
 	return assumptions
 }

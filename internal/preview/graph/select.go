@@ -125,7 +125,7 @@ func hint(name string, pairs []*Pair) finding.Advice {
 	}
 	const few = 8
 	slices.Sort(listed)
-	return finding.Prose("; the apps are " + phrase.List(slices.Compact(listed), few))
+	return finding.Prose("; the known apps are " + phrase.Names(slices.Compact(listed), few))
 }
 
 // Names returns the names by which a user can select the app. The node may be nil.

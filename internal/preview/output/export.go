@@ -125,7 +125,7 @@ func isSelected(id manifest.ID, selected []manifest.ID) bool {
 func caveatsOf(c *rendered.Comparison) (caveats []string) {
 	for p := c.Pair; p != nil; p = p.Owner {
 		for _, assumption := range p.After.Assumptions {
-			caveats = append(caveats, "it is assumed that "+assumption.Detail)
+			caveats = append(caveats, "the output assumes that "+assumption.Detail)
 		}
 	}
 	for _, r := range c.After.Releases {

@@ -76,6 +76,9 @@ func problemsOfAnswer(p *graph.Pair, o manifest.Object, answer dryrun.Answer) (p
 			condition = ""
 		}
 		reason := "the new CRD rejects this field: " + problem.Message
+		if problem.Type == dryrun.Dropped {
+			reason = "the new CRD does not define this field"
+		}
 		risk := newRisk(syncrisk.Refused, problem.At, reason, problem.Next, condition)
 		problems = append(problems, Problem{Pair: p, Object: o, Risk: risk})
 	}

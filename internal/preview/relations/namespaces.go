@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/artifact"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -108,17 +109,17 @@ func (x *index) missingNamespace(ctx context.Context, p *graph.Pair, o manifest.
 	next = cmp.Or(question(meant), next)
 	isSwapped := x.isSwapped(ctx, p, o.ID)
 	if isSwapped {
-		next = "check whether the object's name and namespace are swapped"
+		next = "check whether you swapped metadata.name and metadata.namespace"
 	}
 	if x.knowsNamespaces(p) {
-		reason := "the cluster has no namespace " + namespace + ", and no app creates it"
+		reason := "the cluster has no namespace " + phrase.Quote(namespace) + ", and no app creates it"
 		return Problem{Pair: p, Object: o, Risk: newRisk(syncrisk.Refused, metadataField("namespace"), reason, finding.Prose(next), "")}
 	}
 	severity := finding.Info
 	if meant != "" || isSwapped {
 		severity = finding.Warning
 	}
-	message := nameOf(o.ID) + " needs the namespace " + namespace + ", which no app creates; the sync fails unless that namespace already exists"
+	message := nameOf(o.ID) + " needs the namespace " + phrase.Quote(namespace) + ", which no app creates, so the sync fails unless it already exists"
 	return newNote(p, RuleUnknownNamespace, severity, message, finding.Prose(next)).about(o)
 }
 

@@ -39,7 +39,7 @@ func (x *index) olderVersions(ctx context.Context, p *graph.Pair) (problems []Pr
 			known[key] = peers
 		}
 		if common := unanimous(peers); common != "" && version.CompareKubeAwareVersionStrings(own, common) < 0 {
-			message := fmt.Sprintf("%s has the version %s, while the %d other objects of its kind have %s", nameOf(e.ID), own, len(peers), common)
+			message := fmt.Sprintf("%s uses the API version %s, but the %d other objects of its kind use %s", nameOf(e.ID), own, len(peers), common)
 			problems = append(problems, newNote(p, dryrun.RuleSuspect, finding.Warning, message, finding.Prose("use "+common+", or check that the cluster still serves "+own)).about(e.After))
 		}
 	}
@@ -121,7 +121,7 @@ func (x *index) strayApplication(ctx context.Context, p *graph.Pair) []Problem {
 	if p.Before == nil && x.projectsOf(ctx, p, x.Apps.Work, p.After.App.Project()) != nil { // Its project decides.
 		return nil
 	}
-	message := fmt.Sprintf("the Application is in the namespace %s, while the %d others are in %s; Argo CD ignores it unless it watches %[1]s", own, len(peers), common)
+	message := fmt.Sprintf("the Application is in the namespace %q, but the other %d Applications are in %q, so Argo CD may not be watching it", own, len(peers), common)
 	return []Problem{newNote(p, dryrun.RuleSuspect, finding.Warning, message, finding.Prose("set metadata.namespace to "+common))}
 }
 

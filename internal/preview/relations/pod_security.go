@@ -8,6 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/podsecurity"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 )
 
@@ -67,7 +68,7 @@ func (x *index) forbiddenPods(ctx context.Context, p *graph.Pair) (problems []Pr
 	if own := p.After.App.DestinationNamespace(); namespaces[own] {
 		levels[own] = x.levelsOf(ctx, p, own)
 		if levels[own][1].IsStricter(levels[own][0]) {
-			problems = unlessRendered(ctx, p, "the namespace "+own+" gets a stricter Pod Security level")
+			problems = unlessRendered(ctx, p, phrase.Named("the stricter Pod Security level of the namespace", own))
 		}
 	}
 	for _, o := range workloads {

@@ -114,7 +114,7 @@ func (x *index) notPermitted(ctx context.Context, p *graph.Pair) (problems []Pro
 	}
 	problems = x.refusedByAll(ctx, p, p.After, now, objects)
 	if problems == nil && mayRefuseMore(earlier, now) {
-		return unlessRendered(ctx, p, "the AppProject "+name+" becomes more restrictive")
+		return unlessRendered(ctx, p, phrase.Named("the stricter AppProject", name))
 	}
 	if problems == nil || earlier == nil {
 		return problems
@@ -243,11 +243,11 @@ func (x *index) missingProject(ctx context.Context, p *graph.Pair, name string) 
 	case slices.Contains(known, name):
 		return nil
 	case x.Judge.Cluster.AllProjects:
-		return refuse("the cluster has no project "+name, finding.Prose(question(meant)), p.AwaitedSync())
+		return refuse("the cluster has no AppProject "+phrase.Quote(name), finding.Prose(question(meant)), p.AwaitedSync())
 	case meant != "":
-		return refuse("git has no project "+name, finding.Prose(question(meant)), "unless the cluster has it")
+		return refuse("the repository defines no AppProject "+phrase.Quote(name), finding.Prose(question(meant)), "unless the cluster has it")
 	case len(known) > 1:
-		message := "git has no project " + name + ", so the app does not sync unless that project exists in the cluster"
+		message := "the repository defines no AppProject " + phrase.Quote(name) + ", so the app does not sync unless that project exists in the cluster"
 		return []Problem{newNote(p, RuleUnknownProject, finding.Info, message, "")}
 	}
 	return nil

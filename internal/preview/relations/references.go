@@ -192,7 +192,7 @@ func (x *index) hint(p *graph.Pair, r references.Reference, alike []references.O
 	}
 	if offer := r.Holder(alike); offer != nil {
 		const few = 5
-		return cmp.Or(question(intended(r.Part, offer.Parts)), "available: "+cmp.Or(phrase.List(offer.Parts, few), "none"))
+		return cmp.Or(question(intended(r.Part, offer.Parts)), references.Choices(offer.Parts, few))
 	}
 	if file := x.unlistedFile(p, r); file != "" {
 		return "add " + file + ", which defines the missing object, to a kustomization of the app"

@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -122,11 +123,11 @@ func Unjudged(problems []Problem) map[*graph.Pair]error {
 	return causes
 }
 
-// unlessRendered returns a problem if an app has a source that cannot be rendered here. The change is a clause that says why
-// its objects have to be judged again.
+// unlessRendered returns a problem if an app has a source that cannot be rendered here. The change names the new rule against which
+// its objects have to be checked, such as `the stricter AppProject "team"`.
 func unlessRendered(ctx context.Context, p *graph.Pair, change string) []Problem {
 	if _, err := p.After.Objects(ctx); graph.IsSkipped(err) {
-		return []Problem{{Pair: p, Unjudged: fmt.Errorf("%s, which may affect this app, but %w", change, err)}}
+		return []Problem{{Pair: p, Unjudged: fmt.Errorf("the app cannot be checked against %s, because %w", change, err)}}
 	}
 	return nil
 }
@@ -139,7 +140,7 @@ func newNote(p *graph.Pair, rule string, severity finding.Severity, message stri
 	return Problem{Pair: p, Note: syncrisk.Note{Finding: finding.Finding{Rule: rule, Severity: severity, Message: message, Next: next}}}
 }
 
-func nameOf(id manifest.ID) string { return id.Kind + " " + id.Name }
+func nameOf(id manifest.ID) string { return phrase.Named(id.Kind, id.Name) }
 
 func metadataField(name string) values.Path { return values.Path{}.Key("metadata").Key(name) }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/environment"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -159,13 +160,13 @@ func (x *index) sharedWith(ctx context.Context, p, other *graph.Pair, e syncrisk
 		} else if after == nil {
 			condition = "until " + other.Name() + " has pruned it"
 		}
-		reason := "the object already belongs to the app " + other.Name() + ", and " + p.Name() + " has the sync option " + syncrules.FailOnSharedOption
+		reason := "the object already belongs to the app " + phrase.Quote(other.Name()) + ", and this app has the sync option " + syncrules.FailOnSharedOption
 		risk := newRisk(syncrisk.Refused, metadataField("name"), reason, "", condition)
 		return []Problem{{Pair: p, Object: o, Risk: risk, Blocks: "once no object is shared"}}
 	case after == nil:
 		return nil
 	}
-	message := nameOf(o.ID) + ": the app " + other.Name() + " also applies this object"
+	message := nameOf(o.ID) + ": the app " + phrase.Quote(other.Name()) + " also applies this object"
 	const next = "manage it in only one app, because either app can overwrite or prune it"
 	if syncrules.PolicyOf(other.After.App).FailsOnShared {
 		return []Problem{newNote(p, RuleShared, finding.Warning, message+", and its syncs will fail on "+syncrules.FailOnSharedOption, next).about(o)}
@@ -174,7 +175,7 @@ func (x *index) sharedWith(ctx context.Context, p, other *graph.Pair, e syncrisk
 		return []Problem{newNote(p, RuleShared, finding.Info, message, next).about(o)}
 	}
 	if isAdded && !x.IsValidation && !areForOtherEnvironments(p, other) {
-		reason := "the app " + other.Name() + " also applies this object, with different content"
+		reason := phrase.Named("the app", other.Name()) + " also applies this object, with different content"
 		return []Problem{{Pair: p, Object: o, Risk: newRisk(syncrisk.Conflict, metadataField("name"), reason, next, "")}}
 	}
 	return []Problem{newNote(p, RuleShared, finding.Warning, message+", with different content", next).about(o)}

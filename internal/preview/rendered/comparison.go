@@ -149,7 +149,7 @@ func (r Side) branches() (branches []string) {
 func (c *Comparison) compareObjects(ctx context.Context) {
 	lacksTemplates := slices.ContainsFunc(c.After.Releases, func(r *Release) bool { return !r.Chart.HasTemplates() })
 	if lacksTemplates && len(c.Before.Texts)+len(c.After.Texts) == 0 { // A copy of a chart may have only its values.
-		c.After.Failed = render.Unsupported("the chart renders nothing before or after the change")
+		c.After.Failed = render.Unsupported("with the values in git, the chart renders no objects either before or after the change")
 		return
 	}
 	differences, err := Differences(c.Before.Texts, c.After.Texts)

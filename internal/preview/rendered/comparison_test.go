@@ -110,7 +110,7 @@ func TestCompare(t *testing.T) {
 	remote := func(version string) string {
 		return `repoURL: "https://charts.example.test", chart: db, targetRevision: ` + version
 	}
-	const unavailable = "not compared: chart db of https://charts.example.test at "
+	const unavailable = `not compared: chart "db" of https://charts.example.test at `
 	testCompare(t, map[string]compareCase{
 		"an edited field": {folder, edit, outcome{Differences: edited}},
 		"a comment":       {folder, files{"web/map.yaml": "# Text.\n" + configMap("web", "1")}, outcome{}},
@@ -132,7 +132,7 @@ func TestCompare(t *testing.T) {
 		"a new annotation that is no string": {folder, files{"web/old.yaml": numbered}, outcome{After: "failed: ConfigMap old"}},
 		"a chart without templates proves nothing": {
 			join(chart("web", "size: 1", removed), files{"app.yaml": folder["app.yaml"]}), files{"web/values.yaml": "size: 2"},
-			outcome{After: "not compared: the chart renders nothing before or after the change"},
+			outcome{After: "not compared: with the values in git, the chart renders no objects either before or after the change"},
 		},
 		"a chart whose templates render nothing": {
 			join(chart("web", "size: 1", "# Off."), files{"app.yaml": folder["app.yaml"]}), files{"web/values.yaml": "size: 2"}, outcome{},
@@ -184,7 +184,7 @@ func TestCompareDoubts(t *testing.T) {
 			join(owned, files{"web/map.yaml": configMap("web", "1")}), files{"web/map.yaml": removed}, outcome{After: missing},
 		},
 		"an app that a known app passes over does not fail": {
-			passedOver, files{"web/map.yaml": removed}, outcome{After: "not compared: the app is only deployed if something applies apps/disabled/web.yaml, and it does not render"},
+			passedOver, files{"web/map.yaml": removed}, outcome{After: "not compared: the app is possibly not in use, and cannot be rendered"},
 		},
 		"a set that selects none of the assumed clusters": {
 			nil, files{"set.yaml": clusterSet("web", "{selector: {matchLabels: {env: prod}}}", "web-app", "web")},
@@ -192,7 +192,7 @@ func TestCompareDoubts(t *testing.T) {
 		},
 		"an app whose folder is named after the assumed cluster": {
 			nil, files{"set.yaml": clusterSet("fleet", "{}", "web", "clusters/{{name}}")},
-			outcome{After: "not compared: the app does not render for the local cluster, and no other cluster is known"},
+			outcome{After: "not compared: the app fails to render for the local cluster, which is the only cluster that the preview knows"},
 		},
 		"an app of a set that fails for every cluster": {
 			nil, files{"set.yaml": clusterSet("fleet", "{}", "web", "web")}, outcome{After: missing},

@@ -44,7 +44,7 @@ func (c *Comparison) doubtBrokenGuess() {
 // doubtPassedOver leaves out an app that fails, if a known app passes over its Application. Most likely nothing deploys it.
 func (c *Comparison) doubtPassedOver() {
 	if failed := c.After.Failed; failed != nil && !graph.IsSkipped(failed) && c.Pair.IsPassedOver() {
-		c.After.Failed = fmt.Errorf("%w: %w", render.Unsupported("the app is only deployed %s, and it does not render", c.Pair.Root().Doubt), failed)
+		c.After.Failed = fmt.Errorf("%w: %w", render.Unsupported("the app is possibly not in use, and cannot be rendered"), failed)
 	}
 }
 
@@ -64,7 +64,7 @@ func (c *Comparison) doubtClusters() {
 	if neverRendered && p.HasSetAsOwner() && p.Owner.After.KnowsNoSecret() {
 		spec := kubefields.NestedMap(p.After.Tree, "spec")
 		if strings.Contains(phrase.JSON([]any{spec["source"], spec["sources"]}), argocd.InClusterName) {
-			c.After.Failed = graph.ClustersError("the app does not render for the local cluster, and no other cluster is known")
+			c.After.Failed = graph.ClustersError("the app fails to render for the local cluster, which is the only cluster that the preview knows")
 		}
 	}
 }

@@ -21,9 +21,6 @@ type Assumption struct {
 // IfDeployed is the condition of each risk of an app that is only assumed to exist.
 const IfDeployed = "if the app is deployed with the assumed settings"
 
-// IfDeployedSuffix ends the message of each error of such an app.
-const IfDeployedSuffix = " (assuming that the app is deployed, which git does not show)"
-
 // AssumptionKind classifies an Assumption by what is unknown.
 type AssumptionKind string
 

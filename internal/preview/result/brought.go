@@ -6,6 +6,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/rules"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -53,7 +54,7 @@ func (a App) riskFindings() (found []finding.Finding) {
 // ownFindings returns the Findings. The errors of an app that does not render count as one warning, because the failure can rest on
 // an assumption about the cluster. They count as none if the base fails too.
 func (a App) ownFindings() (found []finding.Finding) {
-	failure := finding.Finding{Message: a.Name + " does not render after the change"}
+	failure := finding.Finding{Message: phrase.Named("the app", a.Name) + " does not render after the change"}
 	for _, f := range slices.Backward(a.Findings) {
 		if a.Result == Failed && f.Severity == finding.Error && decision.ClassOf(f) != rules.Leak {
 			failure = f
@@ -84,7 +85,7 @@ func (a App) ignoredFields() []finding.Finding {
 // changed file that only this app reads, if the app renders on neither side. What no run can render, such as the app of a plugin, gets
 // no warning. Neither does a removed app, whose unknown objects are a risk.
 func (a App) unchecked() []finding.Finding {
-	f := finding.Finding{Rule: decision.RuleUnchecked, Severity: finding.Warning, Message: "the objects of " + a.Name + " could not be checked"}
+	f := finding.Finding{Rule: decision.RuleUnchecked, Severity: finding.Warning, Message: phrase.Named("the app", a.Name) + " could not be checked"}
 	failsAlike := a.Rendering == FailsAlike
 	switch {
 	case a.Reach != Reached, a.IsOldFailure(), a.IsIgnored, a.Result == Removed:

@@ -1,6 +1,7 @@
 package result
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -47,7 +48,7 @@ func ParseFailOn(values []string) (FailOn, error) {
 	for _, value := range values {
 		value = strings.TrimSpace(value)
 		if _, isRule := rules.Lookup(value); !isRule && !slices.Contains(known, value) {
-			return nil, fmt.Errorf("--fail-on %q is unknown; %s%s", value, choices, phrase.Suggest(value, known))
+			return nil, fmt.Errorf("--fail-on %q is unknown%s", value, cmp.Or(phrase.Suggest(value, known), "; "+choices))
 		}
 		if !slices.Contains(failOn, value) {
 			failOn = append(failOn, value)

@@ -232,6 +232,8 @@ type App struct {
 	Unproven []string `json:"-"`
 	// Rendering says whether the app fails without the change too.
 	Rendering Rendering `json:"-"`
+	// MayNotExist is true if the app is only assumed to be deployed, so that its errors may not matter.
+	MayNotExist bool `json:"-"`
 	// IsUncounted is true for an untouched entry that is no known app, such as a set that cannot be generated.
 	IsUncounted bool `json:"-"`
 	// IsAssumed is true for what stands for the unknown apps of its Set, and for a folder that no known Application applies.

@@ -107,8 +107,8 @@ func TestFollowedEditsAreMadeAgain(t *testing.T) {
 
 func TestPendingMigrationsAreNotCompared(t *testing.T) {
 	result := follow(t, platform(t), files{layout.SettingsFile: spec("version: v2")}, &smallCore{})
-	want := []settingschange.File{{Path: layout.VersionsFile, Reason: "apl-operator first migrates the settings, which the preview does not do. " +
-		"In v2, values-changes.yaml has migration 8 (customFunctions: moveClaims; relocations: apps.harbor.memory)"}}
+	want := []settingschange.File{{Path: layout.VersionsFile, Reason: "the upgrade also migrates the settings, which the preview does not show. " +
+		"In version v2, values-changes.yaml has migration 8 (customFunctions: moveClaims; relocations: apps.harbor.memory)"}}
 	if diff := cmp.Diff(want, result.NotCompared); diff != "" {
 		t.Error(diff)
 	}
@@ -139,8 +139,8 @@ func TestGitSettingsComeFromTheBase(t *testing.T) {
 func TestFailureOfHelmfileKeepsTheDeletions(t *testing.T) {
 	core := &smallCore{err: fmt.Errorf("%w: exit status 1; output:\n  in harbor.gotmpl\ncheck it", release.ErrHelmfile)}
 	result := follow(t, platform(t), files{harborSettings: spec("enabled: false")}, core)
-	want := []settingschange.File{{Path: harborSettings, Reason: "helmfile fails for the base at v1 (in harbor.gotmpl); " +
-		"kubectl apl reconcile --helmfile DIR --dry-run shows its output"}}
+	want := []settingschange.File{{Path: harborSettings, Reason: "helmfile fails for the base with the platform's version v1 (in harbor.gotmpl); " +
+		"to see its output, run kubectl apl reconcile --helmfile DIR --dry-run"}}
 	if diff := cmp.Diff(want, result.NotCompared); diff != "" {
 		t.Error(diff)
 	}

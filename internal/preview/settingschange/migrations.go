@@ -33,7 +33,7 @@ func (r *Result) checkMigrations(before, after *round) {
 	case err != nil:
 		text = fmt.Sprintf("apl-operator's migrations of the settings are not applied, and %s of %s cannot be read", migrationsFile, after.version)
 	case len(pending) > 0:
-		text = fmt.Sprintf("apl-operator first migrates the settings, which the preview does not do. In %s, %s has %s",
+		text = fmt.Sprintf("the upgrade also migrates the settings, which the preview does not show. In version %s, %s has %s",
 			after.version, migrationsFile, phrase.List(pending, stepsInReason))
 	default:
 		return

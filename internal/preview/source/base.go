@@ -53,7 +53,7 @@ func (r *Repo) cutRange(ctx context.Context) error {
 	case start == "":
 		return fmt.Errorf("--base %q has no revision before the dots; name the target branch, as in main...HEAD", typed)
 	case end != "" && end != "HEAD" && end != "@":
-		return fmt.Errorf("--base %q names two revisions, but diff always compares your work tree, and not %q; check out %[2]q, and pass --base %[3]q",
+		return fmt.Errorf("--base %q names two revisions, but diff compares one revision with your work tree; check out %q, and pass --base %q",
 			typed, end, start)
 	case !threeDots:
 		return fmt.Errorf("--base %q is a range of commits; pass --base %q", typed, start)

@@ -154,7 +154,7 @@ func (s *Side) standIn(ctx context.Context, mode Mode, src chart.Source, sameRep
 		return nil, err
 	}
 	substitute.inexact = true
-	substitute.note = fmt.Sprintf("using the chart in %s, which may differ from the revision %s that the app deploys", r.options.Charts, revision)
+	substitute.note = fmt.Sprintf("the preview uses the chart in the folder %s, which may differ from the revision %s that the app deploys", r.options.Charts, revision)
 	return substitute, nil
 }
 

@@ -50,7 +50,7 @@ func (c *Core) Close() { c.clone.close() }
 // Files returns the files of a revision. With tagOnly it refuses a branch or commit, which anyone may have written.
 func (c *Core) Files(ctx context.Context, revision string, tagOnly bool) (fs.FS, error) {
 	if tagOnly && !c.clone.refs()["refs/tags/"+revision] {
-		return nil, fmt.Errorf("--helmfile %s: the clone has no tag %q, and spec.version must be a tag; "+
+		return nil, fmt.Errorf("--helmfile %s: env/settings/versions.yaml asks for the version %q, but the clone has no such tag; "+
 			"run git fetch --tags there, or correct spec.version", c.dir, revision)
 	}
 	tree, err := c.clone.at(ctx, revision)

@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/kustomize"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -92,7 +93,7 @@ func (r *Repo) download(ctx context.Context, mode Mode, url, revision string) (*
 	src := chart.Source{RepoURL: url, Revision: revision}
 	if _, host, _ := parseURL(url); host == "" {
 		if !r.fetches(mode) || !r.trusts(url) {
-			cause := fmt.Errorf("%s is %w, because local repositories are not fetched", urlmask.URL(url), ErrUnavailable)
+			cause := fmt.Errorf("%s is %w, because the plugin does not read file:// URLs by itself", urlmask.URL(url), ErrUnavailable)
 			return nil, finding.WithNext(cause, "pass --repo-map URL=DIR")
 		}
 		if strings.HasPrefix(url, "/") {
@@ -123,7 +124,7 @@ func (r *Repo) explain(err error, src chart.Source) error {
 	name, url := urlmask.URL(src.RepoURL), src.RepoURL
 	kind, next := "repos", finding.Advice("--repo-map URL=DIR")
 	if src.Chart != "" {
-		name = "chart " + src.Chart + " of " + name
+		name = phrase.Named("chart", src.Chart) + " of " + name
 		kind, next = "charts", "--charts DIR"
 		if !strings.Contains(url, "://") {
 			url = "oci://" + url

@@ -13,6 +13,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argocd"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 const localServer = "https://kubernetes.default.svc"
@@ -73,7 +74,7 @@ func (g *generation) selectClusters(registered []argocd.Cluster, selector metav1
 	}
 	for _, c := range slices.SortedFunc(slices.Values(registered), func(a, b argocd.Cluster) int { return cmp.Compare(a.Secret, b.Secret) }) {
 		if c.BadConfig {
-			return nil, fmt.Errorf("the config of the cluster Secret %s is not a JSON object; correct it", c.Secret)
+			return nil, finding.WithNext(fmt.Errorf("the config of the cluster Secret %q is not a JSON object", c.Secret), "correct it")
 		}
 		if matcher.Matches(labels.Set(c.Labels)) {
 			list = append(list, g.clusterParameters(c))

@@ -19,6 +19,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -158,7 +159,8 @@ func (g *generation) application(template, params object, namespace string) (*ar
 	}
 	if name := kubefields.NestedString(app, "metadata", "name"); len(validation.IsDNS1123Subdomain(name)) > 0 {
 		const longest = 80
-		return nil, fmt.Errorf("spec.template.metadata.name: %q is not a valid name; use only lower-case letters, digits, dashes and dots", phrase.Cut(name, longest))
+		cause := fmt.Errorf("spec.template.metadata.name: %q is not a valid name", phrase.Cut(name, longest))
+		return nil, finding.WithNext(cause, "use only lower-case letters, digits, dashes and dots")
 	}
 	fixed := object{"apiVersion": argocd.APIVersion, "kind": argocd.Kind, "metadata": object{"namespace": namespace}}
 	return argocd.New(values.Merge(app, fixed))

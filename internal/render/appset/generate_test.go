@@ -53,8 +53,8 @@ func TestGenerateRefuses(t *testing.T) {
 	}
 	for name, tc := range map[string]struct{ spec, want string }{
 		"Clusters":   {`generators: [{clusters: {}}]`, "spec.generators[0]: clusters is not supported"},
-		"InMatrix":   {`generators: [{matrix: {generators: [` + list + `, {plugin: {}}]}}]`, "matrix.generators[1]: plugin is"},
-		"NewerField": {`generators: [{git: {newer: 1}}]`, "git.newer is"},
+		"InMatrix":   {`generators: [{matrix: {generators: [` + list + `, {plugin: {}}]}}]`, `matrix.generators[1]: "plugin" is`},
+		"NewerField": {`generators: [{git: {newer: 1}}]`, `"git.newer" is`},
 		"TwoInOne":   {`generators: [{git: {}, list: {}}]`, "exactly one generator"},
 		"MergeCrash": {`goTemplate: true, generators: [{matrix: {generators: [{list: {elements: [{values: {a: b}}]}}, ` +
 			`{git: {directories: [{path: "*"}], values: {a: c}}}]}}]`, "the controller crashes"},
@@ -64,7 +64,7 @@ func TestGenerateRefuses(t *testing.T) {
 		"Directive":    {withTemplate("") + `, templatePatch: "spec: {$patch: replace}"`, "$patch"},
 		"Random":       {withTemplate(`{{ randAlpha 3 }}`), "the function randAlpha"},
 		"Tpl":          {withTemplate(`{{ tpl .secret . }}`), "the function tpl, which needs Argo CD 3.6 or later, is not"},
-		"OCI":          {`generators: [{oci: {repoURL: u, revision: v1}}]`, "oci is"},
+		"OCI":          {`generators: [{oci: {repoURL: u, revision: v1}}]`, `"oci" is`},
 		"Cycle":        {withTemplate(`{{ set . "a" . }}`), "32 MiB"},
 		"GrowsInside":  {withTemplate(`{{ $a := dict }}{{ $top := list $a }}{{ range 64 }}{{ $b := dict }}{{ $_ := set $a "x" (list $b $b) }}{{ $a = $b }}{{ end }}{{ $top }}`), "32 MiB"},
 		"CycleInPatch": {withTemplate("") + `, templatePatch: '{{ $_ := set . "a" . }}'`, "2 MiB"},

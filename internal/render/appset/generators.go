@@ -16,6 +16,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/argoversion"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // generator has the supported fields of an item of spec.generators.
@@ -167,7 +169,8 @@ func readGenerator(item any) (gen generator, err error) {
 	}
 	unknown, err := sigsjson.UnmarshalStrict(text, &generator{}, sigsjson.DisallowUnknownFields)
 	if field, ok := errors.AsType[sigsjson.FieldError](errors.Join(unknown...)); ok {
-		return gen, fmt.Errorf("%s is %w; the supported generators are list, git, clusters, matrix and merge", field.FieldPath(), ErrUnsupported)
+		cause := fmt.Errorf("%s is %w", phrase.Quote(field.FieldPath()), ErrUnsupported)
+		return gen, finding.WithNext(cause, "the preview supports the generators list, git, clusters, matrix and merge")
 	}
 	return gen, cmp.Or(err, json.Unmarshal(text, &gen)) // templates see numbers as float64
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -99,8 +100,8 @@ func (g *generation) keyed(gen *mergeGenerator, i, depth int) (list []object, po
 		}
 		key := phrase.JSON(keys)
 		if _, twice := positions[key]; twice {
-			return nil, nil, fmt.Errorf("merge.generators[%d]: two results have the same mergeKeys; choose keys that are unique, "+
-				"and do not use nested keys with goTemplate", i)
+			cause := fmt.Errorf("merge.generators[%d] has two results with the same mergeKeys", i)
+			return nil, nil, finding.WithNext(cause, "choose keys that are unique, and do not use nested keys with goTemplate")
 		}
 		positions[key] = at
 	}

@@ -14,6 +14,7 @@ import (
 	"helm.sh/helm/v3/pkg/chart"
 	"helm.sh/helm/v3/pkg/ignore"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -30,8 +31,7 @@ func (c *Chart) Incomplete() error {
 		return nil
 	}
 	why := cmp.Or(c.missing, errors.New("the dependencies were not fetched"))
-	slices.Sort(names)
-	return &IncompleteError{Missing: "charts/ is missing " + strings.Join(slices.Compact(names), ", "), Cause: why}
+	return &IncompleteError{Missing: "charts/ is missing " + strings.Join(group.Once(names), ", "), Cause: why}
 }
 
 // IncompleteError says which dependencies a chart lacks, and why they could not be fetched.

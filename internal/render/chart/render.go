@@ -14,8 +14,10 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmengine"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/helmsdk"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // maxRenderTime matches the 60 seconds that Argo CD gives its repo server.
@@ -23,7 +25,7 @@ const maxRenderTime = time.Minute
 
 // ErrRender means that Helm refuses to render: for example, a template fails, the values violate the schema, or the
 // chart does not support the Kubernetes version.
-var ErrRender = errors.New("does not render")
+var ErrRender = errors.New("fails to render")
 
 // Rendering is the input of Render. KubeVersion is required, because Helm's default is years old.
 type Rendering struct {
@@ -70,7 +72,7 @@ func (c *Chart) Render(ctx context.Context, in Rendering) ([]Document, error) {
 	case r := <-done:
 		documents, err := r.Get()
 		if errors.Is(err, ErrRender) {
-			return nil, fmt.Errorf("the chart %s %w", c.chart.Name(), err)
+			return nil, fmt.Errorf("the chart %q %w", c.chart.Name(), err)
 		}
 		if err != nil {
 			return nil, fmt.Errorf("render chart %s: %w", c.chart.Name(), err)
@@ -96,7 +98,7 @@ func (c *Chart) render(ctx context.Context, in Rendering) ([]Document, error) {
 	case c.Incomplete() != nil: // Helm's engine would silently render without the subcharts
 		return nil, fmt.Errorf("%w: %w", ErrRender, c.Incomplete())
 	case !fits:
-		return nil, fmt.Errorf("%w: it requires Kubernetes %s, but the version is v%s",
+		return nil, fmt.Errorf("%w, because it requires Kubernetes %s, but the version is v%s",
 			ErrRender, c.KubeVersion(), strings.TrimPrefix(in.KubeVersion, "v"))
 	}
 	own, coalesced, err := c.forTemplates(in.Values)
@@ -122,7 +124,7 @@ func (c *Chart) render(ctx context.Context, in Rendering) ([]Document, error) {
 	case errors.Is(err, limit.ErrLimit):
 		return nil, fmt.Errorf("%w: %w", ErrRender, err)
 	case err != nil:
-		return nil, fmt.Errorf("%w: %w", ErrRender, redactTemplateError(own, err))
+		return nil, redactTemplateError(own, err)
 	}
 	return c.documents(ctx, in, own, rendered.Documents)
 }
@@ -139,7 +141,7 @@ var (
 	function      = regexp.MustCompile(`error calling ([A-Za-z0-9]+)`)
 )
 
-// redactTemplateError reduces a template error to its location and the function that failed. Of the message of
+// redactTemplateError returns an ErrRender with only the location of a template error, and the function that failed. Of the message of
 // `fail` or `required`, it keeps only the chart's own words, because the rest often contains values.
 func redactTemplateError(c *chart.Chart, err error) error {
 	text := err.Error()
@@ -150,26 +152,26 @@ func redactTemplateError(c *chart.Chart, err error) error {
 		where = m[1]
 	}
 	if newer := helmengine.NewerFunction(err); newer != nil {
-		return fmt.Errorf("parse error in %s, because %w", where, newer)
+		return fmt.Errorf("%w because of a parse error in %s: %w", ErrRender, where, newer)
 	}
-	what := "execution failed"
+	why := ""
 	switch m := function.FindAllStringSubmatch(text, -1); {
 	case len(m) > 0 && m[len(m)-1][1] != "include" && m[len(m)-1][1] != "tpl":
-		what = "function " + m[len(m)-1][1] + " failed"
+		why = ", in a call of " + phrase.Named("the function", m[len(m)-1][1])
 	case strings.Contains(text, "nil pointer evaluating"):
-		what = "a referenced value is missing"
+		why = ", because a value is missing"
 	case wrongType.MatchString(text):
-		what = "a value has the wrong type"
+		why = ", because a value has the wrong type"
 	case strings.HasPrefix(text, "execution error at"):
 		_, message, _ := strings.Cut(text, "): ")
 		if own := ownWords(c, message); own != "" {
-			return fmt.Errorf("a check in %s fails with the message %q", where, own)
+			return fmt.Errorf("%w at %s with the message %q", ErrRender, where, own)
 		}
-		return fmt.Errorf("a check in %s rejects the values; run helm template to see its message", where)
+		why = ", where the template rejects the values"
 	case strings.Contains(text, "parse error"):
-		what = "parse error"
+		why = ", because of a parse error"
 	}
-	return fmt.Errorf("%s in %s; run helm template for details", what, where)
+	return finding.WithNext(fmt.Errorf("%w at %s%s", ErrRender, where, why), "run helm template for details")
 }
 
 // redactSchemaError reduces a validation error to the paths of the invalid values.

@@ -53,12 +53,12 @@ func TestRenderIsHelm4(t *testing.T) {
 
 func TestHelm4ErrorsHaveAPlaceAndNoValue(t *testing.T) {
 	for template, want := range map[string]string{
-		"{{ .Values.a.b }}":      "a referenced value is missing in web/templates/t.yaml:1:10",
-		"{{ fail .Values.key }}": "a check in web/templates/t.yaml:1:3 rejects the values",
+		"{{ .Values.a.b }}":      "at web/templates/t.yaml:1:10, because a value is missing",
+		"{{ fail .Values.key }}": "at web/templates/t.yaml:1:3, where the template rejects the values",
 		`{{ fail (printf "the key %s is not allowed here.\nSet \"other\" instead" .Values.key) }}`: `with the message "... is not allowed here. Set \"other\" instead"`,
-		"{{ semver .Values.key }}":   "function semver failed in web/templates/t.yaml:1:3",
-		"{{ include .Values.key .}}": " in web/templates/t.yaml:1:3;",
-		"{{ if }}":                   "parse error in web/templates/t.yaml:1",
+		"{{ semver .Values.key }}":   `at web/templates/t.yaml:1:3, in a call of the function "semver"`,
+		"{{ include .Values.key .}}": " at web/templates/t.yaml:1:3;",
+		"{{ if }}":                   "at web/templates/t.yaml:1, because of a parse error",
 	} {
 		dir := writeFiles(t, map[string]string{"Chart.yaml": chartYAML("web", "1.0.0"), "templates/t.yaml": template})
 		c, err := open(t, dir).For("4")

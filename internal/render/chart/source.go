@@ -10,12 +10,13 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/fetch"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/urlmask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 )
 
 // Errors of Locate, in addition to ErrNotFound. After any of them, callers must not report the chart as checked.
 var (
 	// ErrOffline means that the Store is offline and the chart is not cached.
-	ErrOffline = errors.New("not cached for offline use")
+	ErrOffline = errors.New("not in the local cache")
 	// ErrUnreachable means that the repository or registry could not be reached, or denied access.
 	ErrUnreachable = errors.New("unreachable")
 	// ErrUnfit means that the chart is invalid, is too large, or has paths that lead outside its folder.
@@ -40,7 +41,7 @@ func (s Source) String() string {
 	if name == "" || name == "." {
 		return location
 	}
-	return "chart " + name + " of " + location
+	return phrase.Named("chart", name) + " of " + location
 }
 
 // explain returns an error of Locate with the source as its subject.

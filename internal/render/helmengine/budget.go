@@ -118,7 +118,7 @@ func (b *budget) enter(nesting int) error {
 	}
 	b.nestings = append(b.nestings, nesting)
 	if len(b.nestings) > maxCalls || nesting > maxNesting {
-		return b.refuse("include, tpl or template calls itself without end, or is nested too deeply")
+		return b.refuse("a template calls itself without end, or its calls are nested too deeply")
 	}
 	return b.step(1)
 }

@@ -40,7 +40,7 @@ func (in Input) Checked(warn func(finding.Finding)) (chart.Rendering, error) {
 	r.SkipSchema = true
 	tree, top, err := in.Chart.Judged(r.Values)
 	if err != nil {
-		return r, fmt.Errorf("the chart %s %w: %w", in.Chart.Title(), chart.ErrRender, err)
+		return r, fmt.Errorf("the chart %q %w: %w", in.Chart.Title(), chart.ErrRender, err)
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), maxValidateTime)
 	defer cancel()
@@ -54,7 +54,7 @@ func (in Input) Checked(warn func(finding.Finding)) (chart.Rendering, error) {
 		warn(f)
 	}
 	if len(report.Violations) > 0 {
-		err = fmt.Errorf("the chart %s %w: values.schema.json rejects the values at %s", in.Chart.Title(), chart.ErrRender, places(report.Violations))
+		err = fmt.Errorf("the chart %q %w: values.schema.json rejects the values at %s", in.Chart.Title(), chart.ErrRender, places(report.Violations))
 	}
 	return r, err
 }

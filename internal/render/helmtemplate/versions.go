@@ -50,7 +50,7 @@ func (in Input) HelmDifferences(ctx context.Context, at finding.Finding, files [
 	}
 	at.Rule = RuleHelmVersions
 	at.Severity = finding.Warning
-	at.Next = "before Argo CD moves to Helm 4, run this command with --helm=3 and with --helm=4, and compare the results: " + finding.Command("kubectl apl render")
+	at.Next = "before Argo CD moves to Helm 4, render the app once with --helm=3 and once with --helm=4, and compare the results: " + finding.Command("kubectl apl render")
 	keys := values.Differences(with3.effective, with4.effective, maxKeys+1)
 	var changed []string
 	if in.Chart != nil && in.Chart.HasTemplates() && in.Chart.Incomplete() == nil {
@@ -161,7 +161,7 @@ func bisect(keys []values.Path, hasEffect func([]values.Path) bool) []values.Pat
 // describeKey completes the finding for a key that differs.
 func describeKey(f finding.Finding, key values.Path, with3, with4 merged, detector *secret.Detector) finding.Finding {
 	f.Path = detector.MaskPath(key).String()
-	f.Message = "Helm 3 and Helm 4 give different values"
+	f.Message = "this key gets a different value with Helm 4 than with Helm 3"
 	if was, is := state(with3.effective, key), state(with4.effective, key); was != is {
 		f.Message = "the key is " + was + " with Helm 3, but " + is + " with Helm 4"
 	}

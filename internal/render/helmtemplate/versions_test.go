@@ -24,7 +24,7 @@ func TestHelmDifferences(t *testing.T) {
 		"two of them":              {data: "{v: '{{ toJson .Values.a }} {{ toJson .Values.c }}'}", want: []string{"a.x" + dropped, "c.x" + dropped}},
 		"two only together":        {data: "{v: '{{ and (hasKey .Values.a \"x\") (hasKey .Values.c \"x\") }}'}", want: []string{"a.x" + dropped, "b.x" + dropped, "c.x" + dropped}},
 		"an unread later document": {data: "{v: '1'}", file: "size: 1\n---\nsize: 2\n"},
-		"a later document":         {data: "{v: '{{ .Values.size }}'}", file: "size: 1\n---\nsize: 2\n", want: []string{"size: Helm 3 and Helm 4 give different values"}},
+		"a later document":         {data: "{v: '{{ .Values.size }}'}", file: "size: 1\n---\nsize: 2\n", want: []string{"size: this key gets a different value with Helm 4 than with Helm 3"}},
 		"no key is the cause":      {data: "{v: '{{ .Capabilities.HelmVersion.Version }}'}", want: []string{": Helm 3 and Helm 4 render a ConfigMap differently"}},
 		"no templates":             {want: []string{"a.x" + dropped, "b.x" + dropped, "c.x" + dropped}},
 	} {

@@ -81,7 +81,7 @@ func (p *Pool[Job, Answer]) Do(ctx context.Context, job Job) (Answer, error) {
 		return none, ErrGaveUp
 	}
 	// Go reports a failed allocation and a full stack alike, and the kernel's OOM killer leaves no reason at all.
-	return none, limit.Errorf("more than %d MiB of memory, or a recursion without end", p.limits.Memory>>20)
+	return none, limit.Errorf("rendering needs more than %d MiB of memory, possibly because of endless recursion", p.limits.Memory>>20)
 }
 
 // growLater takes all slots but one, until growAfter has passed.

@@ -101,7 +101,7 @@ func (v View) addDifference(table, long *report.Group, same []appdiff.Difference
 func comparisonVerdict(c *appdiff.Comparison) string {
 	apps := c.App + " and " + c.Against
 	if !c.Differs() {
-		return fmt.Sprintf("%s do not differ in their %s.", apps, finding.Count(c.Paired, "object"))
+		return fmt.Sprintf("%s render the same %s.", apps, finding.Count(c.Paired, "object"))
 	}
 	var parts []string
 	if len(c.Differences) > 0 {

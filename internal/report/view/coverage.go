@@ -14,11 +14,14 @@ import (
 )
 
 // Coverage says how many apps validate has rendered, and how many objects it has checked. The summary counts
-// the failed renders too.
-func Coverage(s finding.Summary, failedRenders int) string {
+// the failed renders too, but not the unchecked apps.
+func Coverage(s finding.Summary, failedRenders, uncheckedApps int) string {
 	var apps, objects string
-	if s.Apps > 0 {
-		apps = fmt.Sprintf("Rendered %d of %s.", s.Rendered-failedRenders, finding.Count(s.Apps, "app"))
+	if total := s.Apps + uncheckedApps; total > 0 {
+		apps = fmt.Sprintf("Rendered %d of %s.", s.Rendered-failedRenders, finding.Count(total, "app"))
+	}
+	if uncheckedApps > 0 {
+		apps += " " + finding.Count(uncheckedApps, "app") + " could not be checked."
 	}
 	if s.Objects != nil {
 		objects = objectCounts(s.Objects)
@@ -40,8 +43,11 @@ func objectCounts(o *finding.Objects) string {
 		reasons[i] = uncheckedObjects(o.Unchecked[reason], reason)
 	}
 	text := fmt.Sprintf("Checked %d of %s as an API server would.", o.Checked, finding.Count(total, "object"))
+	if o.Checked == 0 && total > 0 {
+		text = "Checked 0 of " + finding.Count(total, "object") + "."
+	}
 	if len(reasons) > 0 {
-		text += " Skipped " + strings.Join(reasons, ", and ") + "."
+		text += " Skipped " + phrase.And(reasons) + "."
 	}
 	return text
 }
@@ -53,9 +59,9 @@ func uncheckedObjects(count int, reason string) string {
 	case syncrisk.IsDefinition:
 		return finding.Count(count, "CRD")
 	case dryrun.NoDefinition:
-		return finding.Count(count, "custom resource") + " whose CRD is missing"
+		return finding.Count(count, "custom resource") + " without a CRD"
 	case dryrun.NoValidation:
-		return objects + " whose kind this plugin cannot validate"
+		return objects + " of an unsupported kind"
 	case dryrun.OnlyMetadata:
 		return objects + " with no fields other than metadata"
 	}

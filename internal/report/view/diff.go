@@ -112,12 +112,12 @@ func Diff(c *compare.Report, diffs report.Group) *report.Report {
 		}
 	}
 	words := map[compare.Result]string{
-		compare.Differs: "with differences", compare.New: "not in the cluster",
-		compare.Unknown: "could not be compared", compare.Same: "the same",
+		compare.Differs: "differing from the cluster", compare.New: "not in the cluster",
+		compare.Unknown: "could not be compared", compare.Same: "matching the cluster",
 	}
 	verdict := tally(c.Apps, "app", func(a compare.App) string { return words[a.Result] })
 	if len(c.OnlyLive) > 0 {
-		verdict += " Not in the repo: " + phrase.List(c.OnlyLive, report.Few) + "."
+		verdict += " Only in the cluster: " + phrase.List(c.OnlyLive, report.Few) + "."
 	}
 	return newReport(verdict, findings, diffs, notes)
 }

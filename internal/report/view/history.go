@@ -46,7 +46,7 @@ func precedingChange(preceding *gitlog.Preceding) (g report.Group) {
 	if preceding == nil {
 		return g
 	}
-	const format = "The last change before the --since period is %.10s, committed at %s. It may still have been pushed within that period."
+	const format = "Commit %.10s is not listed, because it was committed earlier, at %s. It may have been pushed within the --since period."
 	g.Line(format, preceding.ID, preceding.Arrived.Local().Format(minuteLayout))
 	return g
 }
@@ -56,7 +56,7 @@ func behindUpstream(behind *gitlog.Behind) string {
 	if behind == nil {
 		return ""
 	}
-	return fmt.Sprintf("This clone is %s behind %s, whose changes are not listed.", finding.Count(behind.Commits, "commit"), behind.Upstream)
+	return fmt.Sprintf("This clone is %s behind %s, so the newest changes are not listed.", finding.Count(behind.Commits, "commit"), behind.Upstream)
 }
 
 func stepToPull(behind *gitlog.Behind) []finding.Advice {

@@ -16,7 +16,7 @@ func (v View) Images(list *output.ImageList) *report.Report {
 	verdict := fmt.Sprintf("%s in %s.", finding.Count(len(images), "image"), finding.Count(len(apps), "app"))
 	r := newReport(verdict, nil, v.ImageTable(list))
 	if slices.ContainsFunc(list.Items, isPassedOn) {
-		r.Summary = `The images marked "indirect" are named in an argument, a variable or a ConfigMap.`
+		r.Summary = `"indirect" marks an image that is named in a container argument, an environment variable or a ConfigMap.`
 	}
 	return r
 }

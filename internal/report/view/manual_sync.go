@@ -28,5 +28,5 @@ func (v View) manualSyncs(apps []result.App) []finding.Advice {
 	if names == nil {
 		return nil
 	}
-	return []finding.Advice{finding.Advicef("after you push, sync %s by hand: %s", v.list(names), syncrisk.SyncCommand(commands...))}
+	return []finding.Advice{finding.Advicef("after the push, sync %s by hand: %s", v.named("app", names), syncrisk.SyncCommand(commands...))}
 }

@@ -21,13 +21,13 @@ func stayingImages(c *appedit.ObjectChange) int {
 
 // mirrorWarnings lists each moved image whose tag no longer follows its chart, and the names that may be images too.
 func mirrorWarnings(c *appedit.ObjectChange) []report.Group {
-	pinned := report.Group{Title: "THE TAG IS PINNED: the override includes the image tag, so chart upgrades will no longer change the tag"}
+	pinned := report.Group{Title: "THIS EDIT ALSO PINS THE TAG: the keys below contain the tag too, so chart upgrades will no longer update it"}
 	for _, image := range c.Moved {
 		if image.PinnedBy != "" {
 			pinned.Row(image.App, image.PinnedBy, image.To)
 		}
 	}
-	untagged := report.Group{Title: "NOT CHANGED: the values below look like image names, but have no tag"}
+	untagged := report.Group{Title: "NOT CHANGED: these values have no tag, so they might not be images"}
 	for _, name := range c.Untagged {
 		untagged.Row(name.App, name.Object, name.Name)
 	}
@@ -37,7 +37,7 @@ func mirrorWarnings(c *appedit.ObjectChange) []report.Group {
 // mirrorRemarks counts the images that move to a mirror, and names all registries that are still needed.
 func mirrorRemarks(c *appedit.ObjectChange) (lines []string) {
 	if len(c.Moved) > 0 {
-		lines = append(lines, "The edit changes the registry of "+finding.Count(len(c.Moved), "image")+". Images that operators choose at runtime are not included.")
+		lines = append(lines, "The edit changes the registry of "+finding.Count(len(c.Moved), "image")+". It does not change images that a Kubernetes operator chooses at runtime.")
 	}
 	if len(c.RegistriesInUse) > 0 {
 		lines = append(lines, "Registries that are still in use: "+strings.Join(c.RegistriesInUse, ", ")+".")

@@ -30,7 +30,7 @@ func (v View) Overrides(list *appedit.OverrideList) *report.Report {
 // stateWords returns the words that follow a count of the overrides in a state.
 func stateWords(state overridestate.State) string {
 	words := map[overridestate.State]string{
-		overridestate.Following: "kept up to date automatically",
+		overridestate.Following: "merged with platform updates",
 		overridestate.Stale:     "blocking a platform update",
 		overridestate.Conflict:  "in conflict with the platform",
 		overridestate.Dead:      "not read by the chart",

@@ -75,19 +75,17 @@ func previewVerdict(p *result.Report) (verdict, counts string) {
 	wordFor := map[result.Result]string{
 		result.Failed:      "failed to render",
 		result.NotCompared: "not compared",
-		result.Same:        "with changed inputs but the same objects",
 	}
-	isUnchanged := func(a result.App) bool { return !a.MayBeAffected() && a.Result == result.Same }
 	var parts []string
-	for _, outcome := range []result.Result{result.Failed, result.Changed, result.Added, result.Removed, result.NotCompared, result.Same} {
-		if n := len(appNames(apps, func(a result.App) bool { return a.Result == outcome && !isPassedBy(a) && !isUnchanged(a) })); n > 0 {
+	for _, outcome := range []result.Result{result.Failed, result.Changed, result.Added, result.Removed, result.NotCompared} {
+		if n := len(appNames(apps, func(a result.App) bool { return a.Result == outcome && !isPassedBy(a) })); n > 0 {
 			parts = append(parts, fmt.Sprintf("%d %s", n, cmp.Or(wordFor[outcome], string(outcome))))
 		}
 	}
 	if n := len(appNames(apps, isPassedBy)); n > 0 {
 		parts = append(parts, fmt.Sprintf("%d skipped (no changed files)", n))
 	}
-	if n := p.Unchanged + len(appNames(apps, isUnchanged)); n > 0 {
+	if n := p.Unchanged + len(appNames(apps, func(a result.App) bool { return a.Result == result.Same })); n > 0 {
 		parts = append(parts, fmt.Sprintf("%d unchanged", n))
 	}
 	caveats := verdictCaveats(p, apps)
@@ -122,17 +120,20 @@ func shareOf(apps []result.App, total int) string {
 // isPassedBy reports whether an app was not compared, and the change touches none of its files.
 func isPassedBy(a result.App) bool { return a.Result == result.NotCompared && !a.MayBeAffected() }
 
-// verdictCaveats returns sentences that count what a preview does not know or assumes, and its warnings. Each sentence
-// starts with a space. The given apps are those entries of p that are not mere files.
+// verdictCaveats returns sentences about the edits without effect, what a preview does not know or assumes, and its warnings. Each
+// sentence starts with a space. The given apps are those entries of p that are not mere files.
 func verdictCaveats(p *result.Report, apps []result.App) string {
 	// Reason says why the objects of an app were not compared.
 	differsInUnknownWay := func(a result.App) bool { return a.Reason != "" && a.Result != result.NotCompared }
 	caveats := ""
+	if names := appNames(apps, func(a result.App) bool { return a.Result == result.Same && a.MayBeAffected() }); names != nil {
+		caveats += " The edits do not change the rendered objects of " + View{}.named("app", names) + "."
+	}
 	if names := appNames(p.Apps, differsInUnknownWay); names != nil {
-		caveats = fmt.Sprintf(" The preview cannot show which objects change in %s.", finding.Count(len(names), "affected app"))
+		caveats += " The preview cannot list the affected objects of " + View{}.named("app", names) + "."
 	}
 	if files := appNames(p.Apps, func(a result.App) bool { return a.IsFile() && a.MayBeAffected() }); files != nil {
-		caveats += fmt.Sprintf(" %s could not be previewed, so %s effect is unknown.", finding.Count(len(files), "changed path"), itsOrTheir(files))
+		caveats += " The preview could not evaluate the edits to " + View{}.named("path", files) + "."
 	}
 	if names := appNames(apps, func(a result.App) bool { return a.Assumptions != nil && a.MayBeAffected() }); names != nil {
 		caveats += fmt.Sprintf(" For %s, the preview makes assumptions, which are listed below.", finding.Count(len(names), "app"))
@@ -141,13 +142,6 @@ func verdictCaveats(p *result.Report, apps []result.App) string {
 		caveats += " " + finding.Count(warnings, "warning") + "."
 	}
 	return caveats
-}
-
-func itsOrTheir(names []string) string {
-	if len(names) == 1 {
-		return "its"
-	}
-	return "their"
 }
 
 func appNames(apps []result.App, wanted func(result.App) bool) (names []string) {
@@ -207,11 +201,11 @@ func (v View) assumed(apps []result.App) report.Group {
 		for _, assumption := range a.Assumptions {
 			advice := ""
 			if assumption.Flag != "" {
-				advice = "; to replace this guess with facts, pass " + assumption.Flag
+				advice = "; to avoid this guess, pass " + assumption.Flag
 			}
 			general := assumption.Detail
 			if assumption.Kind == result.AssumedApplication {
-				general = strings.TrimSpace(strings.Replace(general+" ", " "+a.Name+" ", " ", 1))
+				general = strings.Replace(general, " in "+phrase.Quote(a.Name), " in the app's folder", 1)
 			}
 			const opening = "the preview assumes that "
 			uses = append(uses, use{a.Name, opening + assumption.Detail + advice, opening + general + advice})
@@ -278,7 +272,7 @@ func (v View) counted(p *result.Report) (g report.Group) {
 	}
 	if hiding != nil && !v.Wide {
 		hidden := phrase.Join(" and ", countIfAny(hiddenObjects, "object"), countIfAny(hiddenFields, "field"))
-		g.Line("Hidden by preview.hide in .apl.yaml: %s of %s.", hidden, v.list(hiding))
+		g.Line("Hidden by preview.hide in .apl.yaml: %s of %s.", hidden, v.named("app", hiding))
 	}
 	if relabelled > 0 {
 		g.Line("Only version labels change in %s.", finding.Count(relabelled, "object"))
@@ -287,13 +281,13 @@ func (v View) counted(p *result.Report) (g report.Group) {
 		g.Line("Not shown: %s.", finding.Count(checksums, "changed checksum annotation"))
 	}
 	if names := appNames(apps, func(a result.App) bool { return a.Hooks != nil }); names != nil {
-		g.Line("The sync reruns the unchanged hooks of %s.", v.list(names))
+		g.Line("The sync reruns the unchanged hooks of %s.", v.named("app", names))
 	}
 	if names := appNames(apps, func(a result.App) bool { return a.Random > 0 }); random > 0 {
-		g.Line("The diff ignores %s of %s that each render fills with a random value.", finding.Count(random, "field"), v.list(names))
+		g.Line("The diff ignores %s with random values in %s.", finding.Count(random, "field"), v.named("app", names))
 	}
 	if names := appNames(apps, func(a result.App) bool { return a.Unchecked > 0 }); unchecked > 0 {
-		g.Line("The preview could not validate %s of %s.", finding.Count(unchecked, "object"), v.list(names))
+		g.Line("The preview could not validate %s in %s.", finding.Count(unchecked, "object"), v.named("app", names))
 	}
 	return g
 }

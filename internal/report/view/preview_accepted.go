@@ -26,10 +26,11 @@ func Accepted(p *result.Report, blocking []finding.Finding) (g report.Group) {
 		}
 	}
 	for _, same := range group.By(group.Where(blocking, isUnchecked), func(f finding.Finding) finding.Advice { return f.Next }) {
-		g.Line("The change could not be checked for %s. %s", phrase.List(appsOf(same), report.Few), sentenceOf(same[0].Next))
+		g.Line("The change could not be checked for %s. %s", "the "+phrase.AllNamed("app", appsOf(same), report.Few), sentenceOf(same[0].Next))
 	}
 	if settings := SettingsToAccept(p, blocking); settings != "" {
-		g.Line("To accept this and pass the check, add to .apl.yaml in the same change: %s", settings)
+		g.Line("To pass the check anyway, add this line to .apl.yaml in the same change:")
+		g.Line("%s", settings)
 	}
 	return g
 }

@@ -2,7 +2,6 @@ package view
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -16,8 +15,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// maxInHeading limits a message or a reason in the first line of a preview.
-const maxInHeading = 140
+// These constants limit the parts of a report's first line.
+const (
+	maxInHeading = 140 // for a path or an image
+	maxCause     = 170 // for a message or a reason
+)
 
 // isOnlyOldFailure reports whether an entry has nothing to say but that its app still does not render.
 func isOnlyOldFailure(a result.App) bool {
@@ -40,14 +42,14 @@ func worstEffect(apps []result.App) string {
 		remainingFailureWords(apps),
 		findingWords(apps, "Error", isError),
 		findingWords(apps, "Warning", mayFail),
-		appWords(apps, func(a result.App) bool { return a.Result == result.Removed }, "removes the app "),
+		appWords(apps, func(a result.App) bool { return a.Result == result.Removed }, "removes "),
 		riskWords(apps, syncrisk.Prune),
-		appWords(apps, func(a result.App) bool { return a.Result == result.Added }, "adds the app "),
+		appWords(apps, func(a result.App) bool { return a.Result == result.Added }, "adds "),
 		appWords(apps, func(a result.App) bool { return a.Rendering == result.Repaired }, "fixes the rendering of "),
 		unknownWords(apps),
 		riskWords(apps, syncrisk.Image, syncrisk.Restart),
 		objectWords(apps),
-		appWords(apps, func(a result.App) bool { return a.Result == result.Changed }, "updates the app "),
+		appWords(apps, func(a result.App) bool { return a.Result == result.Changed }, "updates "),
 		noEffect,
 	)
 }
@@ -66,7 +68,7 @@ func appWords(apps []result.App, isSelected func(result.App) bool, verb string) 
 	if len(selected) == 0 {
 		return ""
 	}
-	return andMore("This change "+verb+selected[0].Name, len(selected), "app")
+	return andMore("This change "+verb+theApp(selected[0].Name), len(selected), "app")
 }
 
 // newFailureWords names the first app that the change keeps from rendering, and the cause. It returns "" if there is none.
@@ -75,20 +77,16 @@ func newFailureWords(apps []result.App) string {
 	if i < 0 {
 		return ""
 	}
-	cause, isGuess := strings.CutSuffix(whyNotRendered(apps[i]), result.IfDeployedSuffix)
 	verb := "breaks the rendering of "
-	if isGuess {
+	if apps[i].MayNotExist {
 		verb = "may break the rendering of "
 	}
-	return withCause(appWords(apps, result.App.StartsToFail, verb), cause)
+	return withCause(appWords(apps, result.App.StartsToFail, verb), whyNotRendered(apps[i]))
 }
-
-// chartFails matches the start of a message that would only repeat a heading.
-var chartFails = regexp.MustCompile(`^(after the upgrade, )?the chart [^:]+ does not render: `)
 
 func whyNotRendered(a result.App) string {
 	if i := slices.IndexFunc(a.Findings, isError); i >= 0 {
-		return chartFails.ReplaceAllString(a.Findings[i].WithRemark("").Message, "")
+		return a.Findings[i].WithRemark("").Message
 	}
 	return a.Why()
 }
@@ -101,12 +99,12 @@ func remainingFailureWords(apps []result.App) string {
 		return ""
 	}
 	first := failed[0]
-	words := "This change affects " + first.Name + ", which already fails to render"
+	words := "This change affects " + theApp(first.Name) + ", which was already broken"
 	switch {
 	case first.Rendering == result.FailsLess:
-		words = "This change fixes one error of " + first.Name + ", which still fails to render"
+		words = "This change fixes one error of " + theApp(first.Name) + ", which is still broken"
 	case len(first.Unproven) > 0:
-		words = "This change edits " + first.Unproven[0] + " of the app " + first.Name + ", which already fails to render"
+		words = "This change edits " + first.Unproven[0] + " of " + theApp(first.Name) + ", which was already broken"
 	}
 	if len(failed) > 1 {
 		words += " (like " + finding.Count(len(failed)-1, "other app") + ")"
@@ -116,32 +114,36 @@ func remainingFailureWords(apps []result.App) string {
 
 func isError(f finding.Finding) bool { return f.Severity == finding.Error }
 
-// withCause appends a cause to the words of a heading, without the advice after its semicolon. It leaves out a cause that is too long,
-// because half a sentence explains nothing, and the report has the whole cause below.
+// withCause appends a cause to the words of a heading. It leaves out a cause that is too long, because half a sentence explains
+// nothing, and the report has the whole cause below.
 func withCause(words, cause string) string {
-	cause, _, _ = strings.Cut(finding.OneLine(cause), "; ")
-	if len(cause) > maxInHeading {
+	cause = finding.OneLine(cause)
+	if len(cause) > maxCause {
 		return words
 	}
 	return phrase.Join(": ", words, cause)
 }
 
-// findingWords quotes the first of the selected findings, or returns "".
+// findingWords quotes the first of the selected findings, or returns "". The meaning of its rule replaces a long message.
 func findingWords(apps []result.App, label string, isSelected func(finding.Finding) bool) string {
 	for _, a := range apps {
 		if i := slices.IndexFunc(a.Findings, isSelected); i >= 0 {
-			return withCause(label+" for "+a.Name+atKey(a.Findings[i]), a.Findings[i].Message)
+			f := a.Findings[i]
+			if len(f.Message) > maxCause {
+				f.Message = meaningOf(f)
+			}
+			return withCause(label+" for "+keyOf(f)+theApp(a.Name), f.Message)
 		}
 	}
 	return ""
 }
 
-// atKey returns words that name the path of a finding, unless the path is long or the message starts with its object.
-func atKey(f finding.Finding) string {
-	if f.Path == "" || len(f.Path) > maxInHeading/2 || report.StartsWithObject(f.Message) {
+// keyOf returns words such as `the key "replicas" of `. It returns "" if the finding has no key, or a long one.
+func keyOf(f finding.Finding) string {
+	if f.Path == "" || len(f.Path) > maxInHeading/2 || f.NamesObject {
 		return ""
 	}
-	return " (at " + f.Path + ")"
+	return phrase.Named("the key", f.Path) + " of "
 }
 
 // unknownWords names the first app or path that the change touches, and that was not compared. It returns "" if there is none.
@@ -150,13 +152,13 @@ func unknownWords(apps []result.App) string {
 	isUnknownApp := func(a result.App) bool { return isUnknown(a) && !a.IsFile() }
 	apps = slices.Concat(group.Where(apps, needsLook), slices.DeleteFunc(slices.Clone(apps), needsLook)) // These give the sign.
 	if unknown := group.Where(apps, isUnknownApp); len(unknown) > 0 {
-		return withCause(unknownEffect("of this change on "+unknown[0].Name, len(unknown), "app"), whyNotRendered(unknown[0]))
+		return withCause(unknownEffect("of this change on "+theApp(unknown[0].Name), len(unknown), "app"), whyNotRendered(unknown[0]))
 	}
 	paths := appNames(apps, isUnknown)
 	if paths == nil {
 		return ""
 	}
-	return unknownEffect("of the edits in "+paths[0], len(paths), "path")
+	return unknownEffect(phrase.Named("of the edits to the path", paths[0]), len(paths), "path")
 }
 
 // unknownEffect says that the effect is unknown for the first of some apps or paths, and counts the others.
@@ -174,14 +176,22 @@ func objectWords(apps []result.App) string {
 		return ""
 	}
 	first := objects[max(0, slices.IndexFunc(objects, func(o result.Object) bool { return !relabelledOnly(o) }))]
-	verb := "updates the "
+	words := "This change updates "
 	switch first.Change {
 	case manifest.Added:
-		verb = "adds the "
+		words = "This change adds "
 	case manifest.Removed:
-		verb = "stops managing the " // It has no risk of pruning, so it stays.
+		words = "After this change, Argo CD no longer manages " // It has no risk of pruning, so it stays.
 	}
-	return andMore("This change "+verb+objectName(first), len(objects), "object")
+	return andMore(words+theObject(first), len(objects), "object")
+}
+
+// theObject names an object in a sentence. A name with a namespace, such as shop/web, needs no quotes.
+func theObject(o result.Object) string {
+	if o.Namespace == "" {
+		return "the " + phrase.Named(o.Kind, o.Name)
+	}
+	return "the " + objectName(o)
 }
 
 // effect is a risk with its app, and with its object unless it concerns the app as a whole.
@@ -200,29 +210,46 @@ func riskWords(apps []result.App, kinds ...syncrisk.RiskKind) string {
 		}
 		if kind == syncrisk.Image {
 			images := report.Distinct(effects, func(e effect) string { return e.Detail })
-			return andMore("This change updates the image "+imageWords(effects[0].Detail), len(images), "image")
+			return andMore("This change "+imageWords(effects[0].Detail), len(images), "image")
 		}
 		first := effects[0]
 		if cause := first.cause(); cause != "" { // The cause is that of one object. The line of the risks counts the others.
 			return withCause(first.words(), cause)
 		}
-		objects := report.Distinct(effects, func(e effect) string { return e.app.Name + "\n" + e.subject() })
+		objects := report.Distinct(effects, effect.key)
 		if len(objects) > 1 && kind == syncrisk.DataLoss {
-			return first.words() + ". The data of " + finding.Count(len(objects)-1, "other resource") + " is at risk too"
+			return first.words() + ". It may also delete the data of " + otherOwners(effects)
 		}
 		return andMore(first.words(), len(objects), "object")
 	}
 	return ""
 }
 
-// imageWords shortens a change of an image, so that the new tag fits a heading: "registry.example/team/web:1.0 →
-// registry.example/team/web:1.1" becomes "web:1.0 → 1.1".
+// otherOwners counts the objects and the whole apps that lose data, apart from the first, as in "1 other object and 2 other apps".
+func otherOwners(losses []effect) string {
+	var objects, apps int
+	for _, same := range group.By(losses, effect.key)[1:] {
+		if same[0].object == nil {
+			apps++
+		} else {
+			objects++
+		}
+	}
+	return phrase.Join(" and ", countIfAny(objects, "other object"), countIfAny(apps, "other app"))
+}
+
+// imageWords describes a change of an image so briefly that the new tag fits a heading: "registry.example/team/web:1.0 →
+// registry.example/team/web:1.1" becomes "updates the image web:1.0 → 1.1".
 func imageWords(change string) string {
-	before, after, _ := strings.Cut(shortImages(change), " → ")
+	before, after, isReplaced := strings.Cut(shortImages(change), " → ")
 	if !strings.Contains(after, "/") {
 		before = before[strings.LastIndex(before, "/")+1:]
 	}
-	return phrase.Join(" → ", phrase.Cut(before, maxInHeading/2), phrase.Cut(after, maxInHeading/2))
+	before = phrase.Cut(before, maxInHeading/2)
+	if !isReplaced {
+		return phrase.Named("adds the image", before)
+	}
+	return "updates the image " + before + " → " + phrase.Cut(after, maxInHeading/2)
 }
 
 // effectsOf returns the risks of a kind. Those that are certain come first, and then those of a known object.
@@ -245,11 +272,14 @@ func effectsOf(apps []result.App, kind syncrisk.RiskKind) (effects []effect) {
 // isCertain reports whether a risk has no condition, apart from that of every assumed app.
 func (e effect) isCertain() bool { return strings.TrimPrefix(e.Condition, result.IfDeployed) == "" }
 
+// key is equal for the effects on one object of one app.
+func (e effect) key() string { return e.app.Name + "\n" + e.subject() }
+
 func (e effect) subject() string {
 	if e.object == nil {
-		return "the " + declaredKind(e.app) + " " + cmp.Or(e.app.Application, e.app.Name)
+		return "the " + phrase.Named(declaredKind(e.app), cmp.Or(e.app.Application, e.app.Name))
 	}
-	return "the " + objectName(*e.object)
+	return theObject(*e.object)
 }
 
 // words describes a risk other than a new image, as in "This change may delete the Service shop/web".
@@ -260,13 +290,13 @@ func (e effect) words() string {
 	}
 	switch e.Kind {
 	case syncrisk.Refused, syncrisk.Immutable:
-		return "The sync of " + e.app.Name + " " + will + " fail on " + e.refusedPart()
+		return "The sync of " + theApp(e.app.Name) + " " + will + " fail on " + e.refusedPart()
 	case syncrisk.PodSecurity:
 		return "Pod Security " + will + " reject the new pods of " + e.subjectInApp()
 	case syncrisk.LimitRange:
 		return "The cluster " + will + " reject the new pods of " + e.subjectInApp()
 	case syncrisk.Conflict:
-		return "Two apps " + will + " overwrite each other's version of " + e.subjectInApp()
+		return "The " + phrase.Named("app", e.app.Name) + " " + will + " compete with another app for " + e.subject()
 	}
 	verb, rest := e.predicate()
 	if !e.isCertain() {
@@ -316,7 +346,7 @@ func (e effect) subjectInApp() string {
 	if e.object == nil || e.app.LongName == "" {
 		return e.subject()
 	}
-	return e.subject() + " in the app " + e.app.LongName
+	return e.subject() + " (in " + theApp(e.app.LongName) + ")"
 }
 
 func (e effect) predicate() (verb, rest string) {
@@ -343,11 +373,11 @@ func (e effect) predicate() (verb, rest string) {
 func (e effect) lossPredicate() (verb, rest string) {
 	switch {
 	case e.object == nil:
-		return "delete", "the app " + e.app.Name + ", which may hold data"
+		return "delete", theApp(e.app.Name) + ", which may hold data"
 	case e.object.Change == manifest.Removed:
 		return "delete", e.subjectInApp() + " with its data"
 	}
-	return "delete", "the data in " + e.subjectInApp()
+	return "delete", "the data that is stored in " + e.subjectInApp()
 }
 
 // needsLook reports whether a gap of a preview is one that the reviewer can close, or one on which the effect of this change

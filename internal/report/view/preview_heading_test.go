@@ -1,6 +1,7 @@
 package view
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
@@ -13,11 +14,44 @@ func TestHeadingForAnAppThatAlreadyFails(t *testing.T) {
 		return result.App{Name: name, Result: result.Failed, Rendering: rendering, Unproven: unproven, Findings: []finding.Finding{failure}}
 	}
 	for want, apps := range map[string][]result.App{
-		"This change edits prod.yaml of the app dev, which already fails to render: bad YAML": {failed("dev", result.FailsAlike, "prod.yaml")},
-		"This change fixes one error of dev, which still fails to render: bad YAML":           {failed("dev", result.FailsLess)},
-		"This change affects dev, which already fails to render (like 1 other app): bad YAML": {failed("dev", result.FailsAlike), failed("qa", result.FailsAlike)},
+		`This change edits prod.yaml of the app "dev", which was already broken: bad YAML`:         {failed("dev", result.FailsAlike, "prod.yaml")},
+		`This change fixes one error of the app "dev", which is still broken: bad YAML`:            {failed("dev", result.FailsLess)},
+		`This change affects the app "dev", which was already broken (like 1 other app): bad YAML`: {failed("dev", result.FailsAlike), failed("qa", result.FailsAlike)},
 	} {
 		if got := worstEffect(apps); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestHeadingHasTheWholeCause(t *testing.T) {
+	const quoting = `it fails with the message "no host; set one"`
+	failure := finding.Finding{Severity: finding.Error, Message: quoting, Next: "correct it"}
+	warned := func(f finding.Finding) result.App {
+		f.Severity = finding.Warning
+		return result.App{Name: "dev", Result: result.Changed, Findings: []finding.Finding{f}}
+	}
+	for want, app := range map[string]result.App{
+		`This change breaks the rendering of the app "dev": ` + quoting: {Name: "dev", Result: result.Failed, Findings: []finding.Finding{failure}},
+		`This change may break the rendering of the app "dev": ` + quoting: {
+			Name: "dev", Result: result.Failed, Findings: []finding.Finding{failure}, MayNotExist: true,
+		},
+		`Warning for the key "level" of the app "dev": it is unused`:          warned(finding.Finding{Path: "level", Message: "it is unused"}),
+		`Warning for the app "dev": it is unused`:                             warned(finding.Finding{Path: "spec.level", NamesObject: true, Message: "it is unused"}),
+		`Warning for the app "dev": apl-operator keeps reverting an override`: warned(finding.Finding{Rule: "override-reverted", Message: strings.Repeat("long ", maxCause)}),
+	} {
+		if got := worstEffect([]result.App{app}); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestImageWords(t *testing.T) {
+	for change, want := range map[string]string{
+		"example.test/team/web:1.0 → example.test/team/web:1.1": "updates the image web:1.0 → 1.1",
+		"example.test/team/debug:1":                             `adds the image "debug:1"`,
+	} {
+		if got := imageWords(change); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/manifest"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -48,12 +49,12 @@ func TestPreviewAsMarkdown(t *testing.T) {
 func TestPreviewShowsOneCauseOnce(t *testing.T) {
 	app := func(name, path string) result.App {
 		job := result.Object{Kind: "Job", Name: name, Change: manifest.Changed, Fields: []result.Field{{Path: path, After: "2"}}}
-		assumption := result.Assumption{Kind: result.AssumedApplication, Detail: "something applies the folder " + name}
+		assumption := result.Assumption{Kind: result.AssumedApplication, Detail: "something applies the manifests in " + phrase.Quote(name)}
 		return result.App{Name: name, File: name, Result: result.Changed, Objects: []result.Object{job}, Assumptions: []result.Assumption{assumption}}
 	}
 	previewed := &result.Report{Apps: []result.App{app("a", "steps[1].image"), app("b", "steps[4].image")}}
 	for view, wanted := range map[View][]string{
-		{}:           {"a, b: the preview assumes that something applies the folder\n", "2 apps: a, b\n  @@ Job a, Job b\n  + steps[*].image: 2\n"},
+		{}:           {"a, b: the preview assumes that something applies the manifests in the app's folder\n", "2 apps: a, b\n  @@ Job a, Job b\n  + steps[*].image: 2\n"},
 		{Wide: true}: {"2 apps: a, b\n  @@ Job a\n  + steps[1].image: 2\n  @@ Job b\n  + steps[4].image: 2\n"},
 	} {
 		got := (&report.Text{}).Render(view.Preview(previewed))
@@ -116,7 +117,7 @@ func TestCommentBeginsWithItsChange(t *testing.T) {
 			Kind: "Deployment", Name: "web", Change: manifest.Changed, Fields: []result.Field{{Path: "zone", After: name}},
 			Risks: []syncrisk.Risk{{Kind: syncrisk.Restart, Condition: result.IfDeployed}},
 		}
-		assumption := result.Assumption{Kind: result.AssumedApplication, Detail: "something applies the chart " + name + " as it is"}
+		assumption := result.Assumption{Kind: result.AssumedApplication, Detail: "something applies the chart in " + phrase.Quote(name) + " as it is"}
 		app := result.App{Name: name, File: name, Result: result.Changed, Objects: []result.Object{web}, Assumptions: []result.Assumption{assumption}}
 		previewed.Apps = append(previewed.Apps, app)
 	}
@@ -153,21 +154,21 @@ func TestPreviewHeading(t *testing.T) {
 	warned.Findings = []finding.Finding{{Severity: finding.Warning, Message: "the chart does not read it"}}
 	for want, apps := range map[string][]result.App{
 		"❌ This change deletes the PersistentVolumeClaim shop/web with its data. 2 of 2 apps are affected.": {failed("blog", false), changed(newImage, loss)},
-		"❌ This change breaks the rendering of new: bad YAML.":                                              {failed("old", true), failed("new", false)},
-		"❌ This change affects old, which already fails to render: bad YAML.":                               {failed("old", true)},
+		`❌ This change breaks the rendering of the app "new": bad YAML.`:                                    {failed("old", true), failed("new", false)},
+		`❌ This change affects the app "old", which was already broken: bad YAML.`:                          {failed("old", true)},
 		"❌ This change breaks a reference in the Deployment shop/web: no ConfigMap a.": {failed("old", true),
 			changed(object("Deployment", manifest.Changed, syncrisk.Risk{Kind: syncrisk.BrokenReference, Reason: "no ConfigMap a"}))},
-		"❌ The sync of shop may fail on the Job shop/web: the change modifies an immutable field.": {
+		`❌ The sync of the app "shop" may fail on the Job shop/web: the change modifies an immutable field.`: {
 			changed(object("Job", manifest.Changed, syncrisk.Risk{Kind: syncrisk.Immutable, Condition: "if it exists"}))},
-		"⚠️ Warning for shop: the chart does not read it.":                              {warned},
-		"⚠️ The effect of this change on shop is unknown: its chart is missing.":        {{Name: "shop", Result: result.NotCompared, Cause: result.CauseUnavailable, Reason: "its chart is missing; pass --fetch", Next: "pass --fetch"}},
-		"ℹ️ The effect of this change on shop is unknown: it uses a plugin.":            {{Name: "shop", Result: result.NotCompared, Cause: result.CausePlugin, Reason: "it uses a plugin"}},
-		"⚠️ This change updates the Service shop/web.":                                  {assuming(result.AssumedAPI)},
-		"ℹ️ This change updates the Service shop/web.":                                  {assuming(result.AssumedApplication)},
-		"✅ This change deletes the Service shop/web.":                                   {changed(newImage, pruned)},
-		"✅ This change updates the image web:1 → 2.":                                    {changed(newImage)},
-		"✅ This change adds the Service shop/web and 1 other object.":                   {changed(object("Service", manifest.Added), object("Role", manifest.Changed))},
-		"✅ Nothing changes in the rendered objects of the apps that could be compared.": {{Name: "shop", Result: result.NotCompared, Reason: "it uses a plugin", Reach: result.NotReached}},
+		`⚠️ Warning for the app "shop": the chart does not read it.`:                       {warned},
+		`⚠️ The effect of this change on the app "shop" is unknown: its chart is missing.`: {{Name: "shop", Result: result.NotCompared, Cause: result.CauseUnavailable, Reason: "its chart is missing; pass --fetch", Next: "pass --fetch"}},
+		`ℹ️ The effect of this change on the app "shop" is unknown: it uses a plugin.`:     {{Name: "shop", Result: result.NotCompared, Cause: result.CausePlugin, Reason: "it uses a plugin"}},
+		"⚠️ This change updates the Service shop/web.":                                     {assuming(result.AssumedAPI)},
+		"ℹ️ This change updates the Service shop/web.":                                     {assuming(result.AssumedApplication)},
+		"✅ This change deletes the Service shop/web.":                                      {changed(newImage, pruned)},
+		"✅ This change updates the image web:1 → 2.":                                       {changed(newImage)},
+		"✅ This change adds the Service shop/web and 1 other object.":                      {changed(object("Service", manifest.Added), object("Role", manifest.Changed))},
+		"✅ Nothing changes in the rendered objects of the apps that could be compared.":    {{Name: "shop", Result: result.NotCompared, Reason: "it uses a plugin", Reach: result.NotReached}},
 	} {
 		previewed := &result.Report{Apps: apps}
 		heading, _, _ := strings.Cut(report.Markdown(View{Page: true}.Preview(previewed)), "\n")

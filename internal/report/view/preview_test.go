@@ -30,7 +30,7 @@ func TestPreviewStatesAssumptions(t *testing.T) {
 		text = strings.ReplaceAll(text, `\`, "")
 		for _, want := range []string{
 			"For 2 apps, the preview makes assumptions, which are listed below.",
-			"shop, wiki: the preview assumes that the only cluster is the local one; to replace this guess with facts, pass -f with Secrets",
+			"shop, wiki: the preview assumes that the only cluster is the local one; to avoid this guess, pass -f with Secrets",
 		} {
 			if !strings.Contains(text, want) {
 				t.Errorf("%s lacks %q:\n%s", format, want, text)

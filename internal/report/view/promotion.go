@@ -29,7 +29,7 @@ func promotionWarning(p appedit.Promotion) string {
 
 // downgrades lists the containers whose version is newer than that of the source.
 func downgrades(p appedit.Promotion) report.Group {
-	g := report.Group{Title: "DOWNGRADED: the images of " + p.From + " are older than the current ones"}
+	g := report.Group{Title: "DOWNGRADED: these containers get an older version than they have now"}
 	for _, image := range downgradesOf(p) {
 		g.Row(image.App, image.Object, image.Container, image.Before+" -> "+image.After)
 	}
@@ -56,7 +56,7 @@ func promotionRemarks(p appedit.Promotion) []string {
 		return nil
 	}
 	if p.Assumed {
-		return []string{"The images of " + p.From + " are read from git. The cluster may run other images, because the Application is not in git and can override them."}
+		return []string{"The source images are read from git (" + p.From + "). The cluster may run other images, if an Application outside git overrides them."}
 	}
-	return []string{"The images of " + p.From + " are read from git, and not from a cluster."}
+	return []string{"The source images are read from git (" + p.From + "), and not from a cluster."}
 }

@@ -22,7 +22,11 @@ func (v View) LatestRelease(h *objecthistory.History) *report.Report {
 	entry := h.Entries[len(h.Entries)-1]
 	r := &report.Report{Continues: len(h.Entries) > 1}
 	if !r.Continues {
-		r.Verdict = "The commits that changed " + cmp.Or(h.Path, "the objects") + " of " + h.App + ", newest first."
+		changed := "the objects"
+		if h.Path != "" {
+			changed = phrase.Quote(h.Path)
+		}
+		r.Verdict = "The commits that changed " + changed + " in " + theApp(h.App) + ", newest first."
 		r.Summary = behindUpstream(h.Behind)
 	}
 	g := report.Group{Title: commitTitle(entry.Commit), Items: v.effectLines("", entry.Effect)}
@@ -42,7 +46,7 @@ func (v View) effectLines(prefix string, e objecthistory.Effect) (lines []string
 		lines = append(lines, "The app is removed.")
 	}
 	if e.IsMoved {
-		lines = append(lines, "The objects move to another destination.")
+		lines = append(lines, "The app moves to another cluster or namespace.")
 	}
 	isShown := map[string]bool{}
 	for _, image := range e.Images {
@@ -153,7 +157,7 @@ func (v View) EndOfReleases(h *objecthistory.History, limit int, since string) *
 	r.Next = stepToPull(h.Behind)
 	switch {
 	case h.GoBack != "":
-		r.Next = append(r.Next, "roll back to the images before the last release: "+h.GoBack)
+		r.Next = append(r.Next, "roll back to the previous images: "+h.GoBack)
 	case h.Undo != "":
 		r.Next = append(r.Next, WayBack("revert the last change: ", h.Undo, h.UndoNote)...)
 	default:

@@ -90,12 +90,12 @@ func sourcesHeading(list *argoapps.List) *report.Report {
 		return &report.Report{Verdict: fmt.Sprintf("%s. You can change each %s separately, with set or edit.", apps, noun)}
 	case editable == 0:
 		return &report.Report{
-			Verdict: fmt.Sprintf("%s. This repository has no file in which you can change a single %s.", apps, noun),
-			Summary: "To change a file that several apps share, pass --file to set or edit.",
+			Verdict: fmt.Sprintf("%s. No %s has a file of its own in this repository.", apps, noun),
+			Summary: "To change a shared file, run kubectl apl set or kubectl apl edit with --file.",
 		}
 	}
 	return &report.Report{
-		Verdict: fmt.Sprintf("%s. You can change %d of them with set or edit, without affecting the others.", apps, editable),
+		Verdict: fmt.Sprintf("%s. You can change %d of them with set or edit, because each has a file of its own.", apps, editable),
 		Summary: `"-" means that the app has no file of its own in this repository. To change a shared file, add --file.`,
 	}
 }
@@ -105,7 +105,7 @@ func AssumedApps(count int, listedBy string) string {
 	if count == 0 {
 		return ""
 	}
-	return fmt.Sprintf("The repository has files for %s that no known Application deploys; use %s for a list.", finding.Count(count, "app"), listedBy)
+	return fmt.Sprintf("The repository also has files for %s without a known Application; use %s for a list.", finding.Count(count, "app"), listedBy)
 }
 
 // SourceTable returns a row for each app.

@@ -3,6 +3,7 @@ package view
 import (
 	"fmt"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/check/baseline"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -20,5 +21,12 @@ func AddOldFindings(r *report.Report, summary finding.Summary, old []finding.Fin
 	if len(old) == 1 {
 		title = "1 finding was there before this change"
 	}
-	r.Add(report.Group{Title: title, Findings: old, Brief: true, Appendix: true})
+	var listed []finding.Finding
+	for _, f := range old {
+		if !baseline.HidesOthers(f) { // The remark of any other finding would only repeat the title.
+			f = f.WithRemark("")
+		}
+		listed = append(listed, f)
+	}
+	r.Add(report.Group{Title: title, Findings: listed, Brief: true, Appendix: true})
 }

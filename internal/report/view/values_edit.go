@@ -136,7 +136,7 @@ func allFindings(edits *appedit.Edits, effect *result.Report) (all []finding.Fin
 const (
 	ruleInput    = "preview-input"
 	cachedChart  = "using the cached copy of "
-	standInChart = "using the chart in "
+	standInChart = "the preview uses the chart in "
 )
 
 func isAboutChartSource(f finding.Finding) bool {
@@ -153,7 +153,7 @@ func (v View) chartSource(message string) string {
 	source, isCached := strings.CutPrefix(message, cachedChart)
 	switch {
 	case !isCached:
-		return "The preview is " + message + "."
+		return strings.ToUpper(message[:1]) + message[1:] + "."
 	case v.Wide:
 		return "From the cache: " + source + "."
 	case fixedVersion.MatchString(source): // A tag or a version number does not move.
@@ -167,7 +167,7 @@ func (v View) chartSource(message string) string {
 func (v View) unreadKeys(edits *appedit.Edits) []report.Group {
 	alone := report.Group{Title: "LEFT ALONE"}
 	for _, key := range edits.LeftAlone {
-		alone.Row(key.App, phrase.Join("; ", "the chart does not read "+key.Path, key.Next.String()))
+		alone.Row(key.App, phrase.Join("; ", "the chart does not read "+phrase.Named("the key", key.Path), key.Next.String()))
 	}
 	groups := []report.Group{alone}
 	for _, a := range edits.Apps {
@@ -198,7 +198,7 @@ func (v View) editRemarks(edits *appedit.Edits) (lines []string) {
 	}
 	lines = append(lines, v.newVersions(edits)...)
 	if edits.Objects != nil && edits.Objects.OnlyMoved {
-		lines = append(lines, "This edit skips the apps that have not been migrated to git, which usually are apl-operator and the git server.")
+		lines = append(lines, "The edit skips the apps that are not migrated to git. These are usually apl-operator and the git server.")
 	}
 	hasSettings := edits.Objects != nil && edits.Objects.Settings != nil
 	if hasSettings && (v.Wide || edits.MissesFields()) {
@@ -218,7 +218,8 @@ func (v View) newVersions(edits *appedit.Edits) []string {
 	if apps == nil || edits.Refused() {
 		return nil
 	}
-	return []string{"Before you push, update apl-controller and the kubectl apl in your CI to the version that you run here. Older versions may not read the new overrides.yaml of " + v.list(apps) + "."}
+	return []string{"Older versions of this plugin and of apl-controller may not read the new overrides.yaml of " + v.named("app", apps) + ". " +
+		"Before you push, upgrade them in your CI and in the cluster."}
 }
 
 // choices describes an edited overrides.yaml: which keys follow the platform, and which keys are left out of the
@@ -226,18 +227,18 @@ func (v View) newVersions(edits *appedit.Edits) []string {
 func (v View) choices(c *appedit.ChoicesChange) (lines []string) {
 	hasOnlyRemovedKeys := c.Followed == nil && c.Removed != nil
 	if !hasOnlyRemovedKeys {
-		lines = append(lines, followedLine(v.list(c.Followed), c.File))
+		lines = append(lines, v.followedLine(c))
 	}
 	if c.Removed != nil {
-		lines = append(lines, "These keys are removed from the values that the platform sets: "+v.list(c.Removed)+" (see "+c.File+").")
+		lines = append(lines, "Your overrides remove "+v.named("key", c.Removed)+", which the platform sets (see "+c.File+").")
 	}
 	return lines
 }
 
-// followedLine says which overrides are merged with the platform's later changes. keys is "" if there are none.
-func followedLine(keys, file string) string {
-	if keys == "" {
-		return "The app has no override left that is merged with platform updates (see " + file + ")."
+// followedLine says which overrides are merged with the platform's later changes.
+func (v View) followedLine(c *appedit.ChoicesChange) string {
+	if len(c.Followed) == 0 {
+		return "The app no longer has an override that is merged with platform updates (see " + c.File + ")."
 	}
-	return "After each platform update, your changes to " + keys + " are applied again (see " + file + ")."
+	return "When the platform updates " + v.named("key", c.Followed) + ", the update is merged with your changes (see " + c.File + ")."
 }

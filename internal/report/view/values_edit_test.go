@@ -145,7 +145,7 @@ func TestChecksumsAreCounted(t *testing.T) {
 }
 
 func TestWhatIsNormalIsNoWarning(t *testing.T) {
-	const ok = "OK: this changes 2 objects of shop/web, and restarts 1 workload.\n"
+	const ok = "OK: this changes 2 objects in the app \"shop/web\", and restarts 1 workload.\n"
 	input := func(message string) finding.Finding {
 		return finding.Finding{Rule: ruleInput, Severity: finding.Warning, Message: message}
 	}
@@ -177,7 +177,7 @@ func TestCauseComesBeforeChanges(t *testing.T) {
 	effect.Apps[0].Objects = append(effect.Apps[0].Objects, claim)
 	r := View{}.Edits(editWith(effect))
 	r.Outcome = "Nothing was written."
-	const want = "Warning: this edit deletes data. The edit changes 3 objects of shop/web, prunes 1 object, and restarts 1 workload.\n\nPRUNED, WITH ITS DATA\n"
+	const want = "Warning: this edit deletes data. The edit changes 3 objects in the app \"shop/web\", prunes 1 object, and restarts 1 workload.\n\nPRUNED, WITH ITS DATA\n"
 	if text := asText(r); !strings.HasPrefix(text, want) || !strings.HasSuffix(text, "\nNothing was written.\n") {
 		t.Errorf("the report does not start with the loss, or end with the outcome:\n%s", text)
 	}

@@ -46,9 +46,9 @@ func (v View) refusal(edits *appedit.Edits, errors []finding.Finding) string {
 	}
 	switch {
 	case refusing != nil && len(errors) == 0: // Only the lack of a place refuses an edit without an error.
-		return "this edit cannot be limited to " + v.list(refusing) + ", because no suitable file belongs only to that app"
+		return "this edit cannot be limited to " + v.named("app", refusing) + ", because other apps may share its files"
 	case refusing != nil:
-		counted := "the edit of " + v.list(refusing) + " causes " + finding.Count(len(errors), "error")
+		counted := "the edit of " + v.named("app", refusing) + " causes " + finding.Count(len(errors), "error")
 		at := " at "
 		if len(errors) > 1 {
 			at = ", the first at "
@@ -85,9 +85,9 @@ func editWarning(edits *appedit.Edits, effect *result.Report, warnings []finding
 	case len(edits.LeftAlone) > 0:
 		return "this edit leaves " + finding.Count(len(edits.LeftAlone), "app") + " alone"
 	case unread >= 0:
-		return "the chart does not use " + edits.Apps[unread].Unknown[0].Path
+		return "the chart does not use " + phrase.Named("the key", edits.Apps[unread].Unknown[0].Path)
 	case idle >= 0:
-		return warnings[idle].Path + " affects no object"
+		return phrase.Named("the key", warnings[idle].Path) + " affects no object"
 	case len(warnings) > 0:
 		return meaningOf(warnings[0])
 	}
@@ -131,21 +131,21 @@ func danger(effect *result.Report) string {
 	return ""
 }
 
-// extent counts what an edit does, as in "changes 1 object of shop/web, and restarts 1 workload".
+// extent counts what an edit does, as in `changes 1 object in the app "web", and restarts 1 workload`.
 func (v View) extent(edits *appedit.Edits, effect *result.Report) string {
 	var objects []result.Object
 	for _, a := range effect.Apps {
 		objects = append(objects, a.Objects...)
 	}
-	edited := v.someApps(report.Distinct(edits.Apps, func(a *appedit.EditResult) string { return a.App }))
+	editedApps := report.Distinct(edits.Apps, func(a *appedit.EditResult) string { return a.App })
 	switch {
 	case len(objects) == 0 && effect.Uncertain():
-		return "may or may not change objects of " + edited
+		return "has an unknown effect on " + v.named("app", editedApps)
 	case len(objects) == 0:
-		return "changes no object in " + edited
+		return "changes no object in " + v.named("app", editedApps)
 	}
 	changed := v.someApps(appNames(effect.Apps, func(a result.App) bool { return len(a.Objects) > 0 }))
-	parts := []string{"changes " + finding.Count(len(objects), "object") + " of " + changed}
+	parts := []string{"changes " + finding.Count(len(objects), "object") + " in " + changed}
 	if pruned := countWithRisk(objects, syncrisk.Prune, syncrisk.DataLoss); pruned > 0 {
 		parts = append(parts, "prunes "+finding.Count(pruned, "object"))
 	}
@@ -161,7 +161,7 @@ func (v View) extent(edits *appedit.Edits, effect *result.Report) string {
 // someApps names one app, or counts and names several, as in "2 apps (shop/web, shop/api)".
 func (v View) someApps(names []string) string {
 	if len(names) == 1 {
-		return names[0]
+		return theApp(names[0])
 	}
 	return finding.Count(len(names), "app") + " (" + v.list(names) + ")"
 }

@@ -42,6 +42,16 @@ func (v View) list(names []string) string {
 	return phrase.List(names, fewNames)
 }
 
+// named returns words such as `the app "web"` or `the keys "env" and "args"`. It limits the names as list does.
+func (v View) named(noun string, names []string) string {
+	if v.Wide {
+		return "the " + phrase.AllNamed(noun, names, len(names))
+	}
+	return "the " + phrase.AllNamed(noun, names, fewNames)
+}
+
+func theApp(name string) string { return phrase.Named("the app", name) }
+
 // limit keeps the first rows of a table, and counts the rest.
 func (v View) limit(g report.Group) report.Group {
 	if more := len(g.Rows) - maxRows; more > 1 && !v.Wide {
@@ -97,7 +107,7 @@ func newReport(verdict string, findings []finding.Finding, groups ...report.Grou
 	errs, rest := splitErrors(findings)
 	r := &report.Report{Verdict: verdict, Failed: len(errs) > 0}
 	if r.Failed {
-		r.Verdict = finding.Count(len(errs), "error") + ". " + verdict
+		r.Verdict = "Found " + finding.Count(len(errs), "error") + ". " + verdict
 	}
 	r.Add(report.Group{Findings: errs})
 	r.Add(groups...)

@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -88,8 +89,12 @@ func otherResourcesCell(amounts map[string]string) string {
 
 // CountLeftOut begins the verdict of a list with the number of apps that it lacks, if there are any.
 func CountLeftOut(r *report.Report, apps int) {
-	if apps > 0 {
-		r.Verdict = finding.Count(apps, "app") + " could not be listed. " + r.Verdict
-		r.Failed = true
+	if apps == 0 {
+		return
 	}
+	if len(r.Groups) == 0 { // Counts of zero would look like a result.
+		r.Verdict = ""
+	}
+	r.Verdict = phrase.Join(" ", finding.Count(apps, "app")+" could not be listed.", r.Verdict)
+	r.Failed = true
 }

@@ -152,7 +152,7 @@ func TestFindAsksTheTemplate(t *testing.T) {
 			result := fixture.Must(release.Find(t.Context(), []keysearch.Want{want}))
 			got := describe(result)
 			if len(result.Misses) > 0 && result.Misses[0].Err != nil {
-				_, message, _ := strings.Cut(result.Misses[0].Err.Error(), "fails with the message")
+				_, message, _ := strings.Cut(result.Misses[0].Err.Error(), "with the message")
 				got += " at " + itempath.String(result.Misses[0].Key) + message
 			}
 			if got != tc.want {

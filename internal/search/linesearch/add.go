@@ -86,7 +86,7 @@ func (s state) errOfChange(change treediff.Change) error {
 	if field := itempath.String(change.Path); field != "metadata.name" {
 		return fmt.Errorf("%s overrides %s of the new object; leave that field out, or give it the value of the other objects", s.Kustomization, field)
 	}
-	return fmt.Errorf("%s would rename the new object to %v; use that name in your manifest", s.Kustomization, change.After)
+	return fmt.Errorf("%s would rename the new object; in your manifest, give the object its final name, %v", s.Kustomization, change.After)
 }
 
 // addWithoutTransformed is like addAs, but leaves out the namespace, labels and annotations that the object gets anyway. It reports

@@ -20,7 +20,7 @@ func NameHint(name string, known []app.ID) string {
 	if len(known) == 0 {
 		return "; use namespace/releaseName"
 	}
-	return cmp.Or(SimilarNames(name, known), "; the apps are "+list(known))
+	return cmp.Or(SimilarNames(name, known), "; the known apps are "+list(known))
 }
 
 // SimilarNames is like Hint, but returns "" if no app is similar. The console has apps that are only a part of a release,

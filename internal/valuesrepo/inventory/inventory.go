@@ -130,7 +130,7 @@ func (r Repo) application(a *App) error {
 	if missing {
 		return nil
 	}
-	return finding.Errorf("%s: no Application found for app %s; run %s", file, a.ID, finding.Command("kubectl apl validate"))
+	return finding.Errorf("%s does not contain a valid Application for the app %s; run %s", file, a.ID, finding.Command("kubectl apl validate"))
 }
 
 // renamed looks for an app's Application in case its file was renamed: Argo CD reads the whole folder, so any file name

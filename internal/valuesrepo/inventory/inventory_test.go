@@ -46,7 +46,7 @@ func TestSelect(t *testing.T) {
 		"by name":  {reason: "an app name is as good as an identity, and twice the same is one", names: []string{"shop-web", "shop/web"}, want: []string{"shop/web"}},
 		"short":    {reason: "only one app has this release name", names: []string{"web"}, want: []string{"shop/web"}},
 		"near":     {reason: "a typo gets a suggestion", names: []string{"wbe"}, err: "no such app in the values repo: wbe; did you mean shop/web?"},
-		"far":      {reason: "nothing is near", names: []string{"x"}, err: "no such app in the values repo: x; the apps are shop/api, shop/web"},
+		"far":      {reason: "nothing is near", names: []string{"x"}, err: "no such app in the values repo: x; the known apps are shop/api, shop/web"},
 		"a team's": {reason: "apps of teams are none of ours", names: []string{"team-a/web"}, err: "no such app in the values repo: team-a/web; did you mean shop/web?"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -82,7 +82,7 @@ func TestApp(t *testing.T) {
 		"whole":       {reason: "custom over managed", files: map[string]string{managed: "a: {b: 1, c: 2}", custom: "a: {c: 3}", file: application}, user: "a:\n  b: 1\n  c: 3\n", has: true},
 		"half":        {reason: "a missing file brings nothing", files: map[string]string{custom: "a: 1"}, user: "a: 1\n"},
 		"broken":      {reason: "the place is told, and no value", files: map[string]string{managed: "a: 1\nb: [secret"}, err: managed + ":"},
-		"of another":  {reason: "a file that holds another app's Application", files: map[string]string{file: strings.ReplaceAll(application, "shop", "other")}, err: file + ": no Application found for app shop/web"},
+		"of another":  {reason: "a file that holds another app's Application", files: map[string]string{file: strings.ReplaceAll(application, "shop", "other")}, err: file + " does not contain a valid Application for the app shop/web"},
 		"no manifest": {reason: "an Application that is no YAML", files: map[string]string{file: "kind: ["}, err: file + ":1"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -31,7 +31,7 @@ func TestIDs(t *testing.T) {
 		"gitea":         {reason: "a removed app's name must not select its database", problem: "did you mean gitea/gitea-otomi-db?"},
 		"habror":        {reason: "a typo gets a suggestion", problem: "did you mean harbor/harbor?"},
 		"grafana":       {reason: "the console's app is a subchart", problem: "a part of monitoring/prometheus-operator, below the key grafana"},
-		"tekton":        {reason: "a release that is not installed is not suggested", problem: "the apps are a/b-c, "},
+		"tekton":        {reason: "a release that is not installed is not suggested", problem: "the known apps are a/b-c, "},
 		"":              {reason: "an empty variable selects nothing", problem: "no known app is named"},
 	} {
 		t.Run(name, func(t *testing.T) {
