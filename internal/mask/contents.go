@@ -123,12 +123,31 @@ func (c Contents) hasEncodedToken(text string) bool {
 	return c.HasToken(text) && !c.tokens.In(strings.ToLower(text))
 }
 
-// quoted matches what a message quotes.
-var quoted = regexp.MustCompile(`"(?:[^"\\]|\\.)*"|'[^']*'`)
+const (
+	// quotation matches what a message quotes.
+	quotation = `"(?:[^"\\]|\\.)*"|'[^']*'`
+	// nounOfName matches the words after which our messages quote a name, and never a value. The last alternative is a kind.
+	nounOfName = `\b(?:apps?|chart|(?:chart|kustomization|manifests) in|(?:the|no) (?:alias|container|entry|field|function|keys?|namespace|port))|` +
+		`(?:^|\b(?:the|no|of|to|and) |, )[A-Z][A-Za-z]*(?: Gateway)?`
+	quotedName = `"[\w./@-]+"`
+)
+
+var (
+	quoted = regexp.MustCompile(quotation)
+	// namedOrQuoted also matches a noun with its names, as in `the keys "a" and "b"`.
+	namedOrQuoted = regexp.MustCompile(`(?:` + nounOfName + `) ` + quotedName + `(?:(?:,| and) ` + quotedName + `)*|` + quotation)
+)
 
 // HideInMessage is like HideTokens, and also masks the secrets without a token. One that could be a word of the message
-// itself is masked only in quotes.
-func (c Contents) HideInMessage(text string) string {
+// itself is masked only in quotes. A quoted name keeps such a word, as in `Deployment "postgres"`: the report has that name
+// elsewhere, so a mask would only tell that the name is a secret too.
+func (c Contents) HideInMessage(text string) string { return c.hideInQuotations(namedOrQuoted, text) }
+
+// HideInLibraryError is like HideInMessage, but also masks quoted names, because another program can quote a value after any word.
+func (c Contents) HideInLibraryError(text string) string { return c.hideInQuotations(quoted, text) }
+
+// hideInQuotations masks the secrets of a message. It leaves a match of the pattern alone unless the match starts with a quote.
+func (c Contents) hideInQuotations(pattern *regexp.Regexp, text string) string {
 	text = messagePart.ReplaceAllStringFunc(c.HideTokens(text), func(part string) string {
 		word := strings.TrimRight(part, ".:")
 		if strings.ContainsFunc(word, func(r rune) bool { return !unicode.IsLetter(r) }) && slices.Contains(c.words, word) {
@@ -136,11 +155,12 @@ func (c Contents) HideInMessage(text string) string {
 		}
 		return part
 	})
-	return quoted.ReplaceAllStringFunc(text, func(quotation string) string {
-		if c.HasWord(quotation) {
+	return pattern.ReplaceAllStringFunc(text, func(match string) string {
+		isQuotation := match[0] == '"' || match[0] == '\''
+		if isQuotation && c.HasWord(match) {
 			return urlmask.Mask
 		}
-		return quotation
+		return match
 	})
 }
 

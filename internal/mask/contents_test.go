@@ -73,6 +73,34 @@ func TestHideInMessage(t *testing.T) {
 	}
 }
 
+func TestQuotedNamesKeepPlainWords(t *testing.T) {
+	for _, text := range []string{
+		`Deployment "postgres" has the unknown field spec.a`,
+		`the chart "postgres" fails to render`,
+		`the app refers to ConfigMap "a", Secret "postgres"`,
+		`a new value for the keys "a", "walnut" and "postgres"`,
+		`the kustomization in "postgres" cannot be rendered`,
+	} {
+		if got := testContents().HideInMessage(text); got != text {
+			t.Errorf("got %q, want it unchanged", got)
+		}
+		if got := testContents().HideInLibraryError(text); strings.Contains(got, "postgres") {
+			t.Errorf("the error of a library keeps a secret: %q", got)
+		}
+	}
+	for text, want := range map[string]string{
+		`Deployment "a": Invalid value "walnut"`:      `Deployment "a": Invalid value ***`,
+		`it fails with "the chart \"walnut\" is bad"`: `it fails with ***`,
+		`the chart "my walnut" fails`:                 `the chart *** fails`,
+		`Job "run-k3j4h5g6f7-1" fails`:                `Job "run-***-1" fails`,
+		`the key "482193" is unknown`:                 `the key "***" is unknown`,
+	} {
+		if got := testContents().HideInMessage(text); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
 func TestTokensLeaveNames(t *testing.T) {
 	const names = "oauth2proxy cluster01 v1alpha1 v1.25.3-alpine3.20 insecureSkipVerify podAntiAffinity 10485760 7777Mi admin@example.com"
 	if got := Tokens(names); len(got) > 0 {

@@ -183,8 +183,9 @@ func (c *Comparer) app(ctx context.Context, in Input, id app.ID, live []*argocd.
 	case err != nil:
 		return fail(check.RuleShape, err.Error(), "correct the Application file")
 	case len(live) > 1:
-		return fail("identity-twice", fmt.Sprintf("%d live Applications deploy this app (%s)",
-			len(live), "named "+phrase.Names(group.Once([]string{live[0].Name(), live[1].Name()}), 2)), "remove all but one of these Applications from the cluster or from the input of -f")
+		names := group.Once([]string{live[0].Name(), live[1].Name()})
+		message := fmt.Sprintf("%d live Applications deploy this app (named %s)", len(live), phrase.Names(names, len(names)))
+		return fail("identity-twice", message, "remove all but one of these Applications from the cluster or from the input of -f")
 	case len(live) == 0 && a.Application == nil:
 		out.Result = Same // only value files exist; neither side has an Application
 		return out, nil

@@ -88,11 +88,8 @@ func partWords(part string) string {
 // Choices says which keys or ports there are, as in `available: key "user" and key "pass"`. It names no more than limit parts.
 func Choices(parts []string, limit int) string {
 	var named []string
-	for _, part := range parts[:min(len(parts), limit)] {
+	for _, part := range parts {
 		named = append(named, partWords(part))
 	}
-	if more := len(parts) - limit; more > 0 {
-		named = append(named, strconv.Itoa(more)+" more")
-	}
-	return "available: " + cmp.Or(phrase.And(named), "none")
+	return "available: " + cmp.Or(phrase.And(named, limit), "none")
 }

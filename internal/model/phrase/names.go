@@ -1,7 +1,6 @@
 package phrase
 
 import (
-	"strconv"
 	"strings"
 )
 
@@ -14,14 +13,11 @@ func Named(noun, name string) string { return noun + " " + Quote(name) }
 
 // Names quotes the names up to the given limit, and counts the rest, as in `"web", "api" and 2 more`.
 func Names(names []string, most int) string {
-	var parts []string
-	for _, name := range names[:min(len(names), most)] {
-		parts = append(parts, Quote(name))
+	var quoted []string
+	for _, name := range names {
+		quoted = append(quoted, Quote(name))
 	}
-	if more := len(names) - most; more > 0 {
-		parts = append(parts, strconv.Itoa(more)+" more")
-	}
-	return And(parts)
+	return And(quoted, most)
 }
 
 // AllNamed returns a noun and the names, as in `app "web"` or `apps "web" and "api"`. The plural of the noun must end in "s".
@@ -32,11 +28,11 @@ func AllNamed(noun string, names []string, most int) string {
 	return noun + " " + Names(names, most)
 }
 
-// And joins the parts as a sentence lists them, as in "a, b and c".
-func And(parts []string) string {
+// And is like List, but also has "and" before the last part of a whole list, as in "a, b and c".
+func And(parts []string, most int) string {
 	last := len(parts) - 1
-	if last < 1 {
-		return strings.Join(parts, "")
+	if last < 1 || len(parts) > most {
+		return List(parts, most)
 	}
 	return strings.Join(parts[:last], ", ") + " and " + parts[last]
 }

@@ -127,7 +127,7 @@ func (c checker) environment(ctx context.Context, e *Environment, checked *[]fin
 	if e.Pending != nil {
 		for _, f := range c.checkChart(ctx, e, *e.Pending, layers) {
 			if !slices.Contains(found, f) {
-				f.Message = f.Message + " (for the pending upgrade to " + strconv.Quote(e.Pending.Chart[Revision]) + ")"
+				f.Message += " (for the pending upgrade to " + strconv.Quote(e.Pending.Chart[Revision]) + ")"
 				found = append(found, f)
 			}
 		}

@@ -110,5 +110,5 @@ func masked(err error, inputs [][]byte) string {
 			quoted = append(quoted, word)
 		}
 	}
-	return phrase.Printable(mask.WholeMessage(secret.New(), mask.NewContents(quoted).HideInMessage(text)))
+	return phrase.Printable(mask.WholeMessage(secret.New(), mask.NewContents(quoted).HideInLibraryError(text)))
 }

@@ -47,7 +47,7 @@ func objectCounts(o *finding.Objects) string {
 		text = "Checked 0 of " + finding.Count(total, "object") + "."
 	}
 	if len(reasons) > 0 {
-		text += " Skipped " + phrase.And(reasons) + "."
+		text += " Skipped " + phrase.And(reasons, len(reasons)) + "."
 	}
 	return text
 }

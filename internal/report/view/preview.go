@@ -205,7 +205,7 @@ func (v View) assumed(apps []result.App) report.Group {
 			}
 			general := assumption.Detail
 			if assumption.Kind == result.AssumedApplication {
-				general = strings.Replace(general, " in "+phrase.Quote(a.Name), " in the app's folder", 1)
+				general = withoutName(general, a.Name)
 			}
 			const opening = "the preview assumes that "
 			uses = append(uses, use{a.Name, opening + assumption.Detail + advice, opening + general + advice})
@@ -224,6 +224,13 @@ func (v View) assumed(apps []result.App) report.Group {
 		v.addReason(&g, []string{apps[i].Name}, result.IgnoreAdvice("this app"))
 	}
 	return g
+}
+
+// withoutName returns the detail of an assumption without the name of its app, which can be that of a folder, a file or an ApplicationSet.
+func withoutName(detail, name string) string {
+	quoted := phrase.Quote(name)
+	names := strings.NewReplacer(" in "+quoted, " in the app's folder", " "+quoted, "", " "+name+" ", " ")
+	return strings.TrimSpace(names.Replace(detail + " "))
 }
 
 // few returns how many entries a list in a preview shows without -o wide. A page, such as a comment on a pull request,

@@ -38,3 +38,15 @@ func TestPreviewStatesAssumptions(t *testing.T) {
 		}
 	}
 }
+
+func TestAssumptionWithoutName(t *testing.T) {
+	for detail, want := range map[string]string{
+		`something deploys the chart in "web" with its default values`: "something deploys the chart in the app's folder with its default values",
+		`the ApplicationSet "web" generates this app`:                  "the ApplicationSet generates this app",
+		"something deploys the symbolic link web":                      "something deploys the symbolic link",
+	} {
+		if got := withoutName(detail, "web"); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
