@@ -160,7 +160,7 @@ func (x *index) sharedWith(ctx context.Context, p, other *graph.Pair, e syncrisk
 		} else if after == nil {
 			condition = "until " + other.Name() + " has pruned it"
 		}
-		reason := "the object already belongs to the app " + phrase.Quote(other.Name()) + ", and this app has the sync option " + syncrules.FailOnSharedOption
+		reason := "the object already belongs to the app " + phrase.Quote(other.Name()) + ", and " + phrase.Named("the app", p.Name()) + " has the sync option " + syncrules.FailOnSharedOption
 		risk := newRisk(syncrisk.Refused, metadataField("name"), reason, "", condition)
 		return []Problem{{Pair: p, Object: o, Risk: risk, Blocks: "once no object is shared"}}
 	case after == nil:
