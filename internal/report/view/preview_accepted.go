@@ -26,7 +26,7 @@ func Accepted(p *result.Report, blocking []finding.Finding) (g report.Group) {
 		}
 	}
 	for _, same := range group.By(group.Where(blocking, isUnchecked), func(f finding.Finding) finding.Advice { return f.Next }) {
-		g.Line("The change could not be checked for %s. %s", "the "+phrase.AllNamed("app", appsOf(same), report.Few), sentenceOf(same[0].Next))
+		g.Line("The change could not be checked for %s. %s", "the "+phrase.AllNamed("app", appsOf(same), report.Few), sentenceOf(same[0].Next.String()))
 	}
 	if settings := SettingsToAccept(p, blocking); settings != "" {
 		g.Line("To pass the check anyway, add this line to .apl.yaml in the same change:")
@@ -36,11 +36,6 @@ func Accepted(p *result.Report, blocking []finding.Finding) (g report.Group) {
 }
 
 func isUnchecked(f finding.Finding) bool { return f.Rule == decision.RuleUnchecked && f.Next != "" }
-
-func sentenceOf(next finding.Advice) string {
-	text := next.String()
-	return strings.ToUpper(text[:1]) + text[1:] + "."
-}
 
 func appsOf(found []finding.Finding) []string {
 	return report.Distinct(found, func(f finding.Finding) string { return f.App })

@@ -216,19 +216,20 @@ func riskWords(apps []result.App, kinds ...syncrisk.RiskKind) string {
 		if cause := first.cause(); cause != "" { // The cause is that of one object. The line of the risks counts the others.
 			return withCause(first.words(), cause)
 		}
-		objects := report.Distinct(effects, effect.key)
+		objects := group.By(effects, func(e effect) string { return e.app.Name + "\n" + e.subject() })
 		if len(objects) > 1 && kind == syncrisk.DataLoss {
-			return first.words() + ". It may also delete the data of " + otherOwners(effects)
+			return first.words() + ". It may also delete the data of " + otherOwners(objects[1:])
 		}
 		return andMore(first.words(), len(objects), "object")
 	}
 	return ""
 }
 
-// otherOwners counts the objects and the whole apps that lose data, apart from the first, as in "1 other object and 2 other apps".
-func otherOwners(losses []effect) string {
+// otherOwners counts the objects and the whole apps that lose data, as in "1 other object and 2 other apps". Each group of
+// losses belongs to one of them.
+func otherOwners(losses [][]effect) string {
 	var objects, apps int
-	for _, same := range group.By(losses, effect.key)[1:] {
+	for _, same := range losses {
 		if same[0].object == nil {
 			apps++
 		} else {
@@ -271,9 +272,6 @@ func effectsOf(apps []result.App, kind syncrisk.RiskKind) (effects []effect) {
 
 // isCertain reports whether a risk has no condition, apart from that of every assumed app.
 func (e effect) isCertain() bool { return strings.TrimPrefix(e.Condition, result.IfDeployed) == "" }
-
-// key is equal for the effects on one object of one app.
-func (e effect) key() string { return e.app.Name + "\n" + e.subject() }
 
 func (e effect) subject() string {
 	if e.object == nil {

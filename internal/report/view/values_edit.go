@@ -153,7 +153,7 @@ func (v View) chartSource(message string) string {
 	source, isCached := strings.CutPrefix(message, cachedChart)
 	switch {
 	case !isCached:
-		return strings.ToUpper(message[:1]) + message[1:] + "."
+		return sentenceOf(message)
 	case v.Wide:
 		return "From the cache: " + source + "."
 	case fixedVersion.MatchString(source): // A tag or a version number does not move.

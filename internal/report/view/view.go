@@ -52,6 +52,9 @@ func (v View) named(noun string, names []string) string {
 
 func theApp(name string) string { return phrase.Named("the app", name) }
 
+// sentenceOf turns a clause, which must not be empty, into a sentence.
+func sentenceOf(clause string) string { return strings.ToUpper(clause[:1]) + clause[1:] + "." }
+
 // limit keeps the first rows of a table, and counts the rest.
 func (v View) limit(g report.Group) report.Group {
 	if more := len(g.Rows) - maxRows; more > 1 && !v.Wide {
