@@ -30,7 +30,7 @@ func TestEffectiveOfAnyChart(t *testing.T) {
 			if (gotErr == nil) != (wantErr == nil) {
 				t.Fatalf("Helm says %v, Effective %v", wantErr, gotErr)
 			}
-			if diff := cmp.Diff(want, got); diff != "" && wantErr == nil {
+			if diff := cmp.Diff(want, got); diff != "" && wantErr == nil && !helm3MayGive(got, build, before) {
 				t.Fatalf("templates would see other values (-helm +effective)\n%s", diff)
 			}
 		}
@@ -47,6 +47,18 @@ func helm3(c *chart.Chart, user map[string]any) (map[string]any, error) {
 		return nil, err
 	}
 	return helmsdk.For(helmversion.V3).Coalesce(c, user)
+}
+
+// helm3MayGive reports whether one of many runs of Helm gives the values. If subcharts import each other's maps, Helm's result can
+// depend on the order in which Go iterates over a map.
+func helm3MayGive(values map[string]any, build func() *chart.Chart, user map[string]any) bool {
+	const runs = 500
+	for range runs {
+		if result, err := helm3(build(), copyOf(user)); err == nil && cmp.Equal(result, values) {
+			return true
+		}
+	}
+	return false
 }
 
 // describe tells all of a chart that Helm's processing can change.
