@@ -26,14 +26,13 @@ function summary(    item, label, words, count, i, text) {
 	return label ": " text (i <= count ? " …" : "")
 }
 
-# heading returns that of the preview. If validate has a worse sign, its first finding replaces the words before the counts.
-function heading(    sign, counts) {
+# heading returns that of the preview. If validate has a worse sign, its first finding becomes the heading, and the words of the
+# preview follow as a paragraph.
+function heading(    sign) {
 	if (rank(validated) <= rank(preview[1])) return preview[1]
 	split(validated, sign, " ")
-	if (findings == 0) return validated " " without_sign(preview[1])
-	if (!match(preview[1], / \([0-9]+ of [0-9]+ apps? change/)) return "### " sign[2] " " summary() ". " without_sign(preview[1])
-	counts = substr(preview[1], RSTART)
-	return "### " sign[2] " " summary() counts
+	if (findings == 0) return validated "\n\n" without_sign(preview[1])
+	return "### " sign[2] " " summary() "\n\n" without_sign(preview[1])
 }
 
 function print_findings(    i) {

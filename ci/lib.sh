@@ -270,7 +270,7 @@ blocked_text() {
 	*,failed,* | *,newly-failed,*) effect='breaks the rendering of an app' ;;
 	*,broken-reference,*) effect='breaks a reference' ;;
 	*,pod-security,* | *,limit-range,*) effect='has pods that are not admitted' ;;
-	*,unavailable,*) effect='needs a chart or a repo that cannot be had; for one from a new host, give the input args --fetch' ;;
+	*,unavailable,*) effect='needs a chart or a repo that is not available; if it is on a new host, add --fetch to the input args' ;;
 	*,values-secret,*) effect='adds a secret' ;;
 	*,objects-unchecked,*) effect='could not be rendered, so nothing has checked it' ;;
 	*,not-compared,*) effect='can affect apps that were not compared' ;;

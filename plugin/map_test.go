@@ -74,7 +74,7 @@ func TestSetInAppsThatAreNotKnown(t *testing.T) {
 		"the way out": {
 			files{"apps/test.yaml": ofBase, "test/kustomization.yaml": "resources: []", "apps/edge.yaml": "", "edge/kustomization.yaml": "resources: []"},
 			memory + " --app test", 1,
-			"sets this for both prod and test.*if nothing deploys prod, add it to preview.ignore", "",
+			"sets this for both prod and test.*if nothing deploys .prod., add it to preview.ignore", "",
 		},
 		"which works": {
 			files{"apps/test.yaml": ofBase, "apps/edge.yaml": "", ".apl.yaml": "preview: {ignore: [/prod/, /edge/, /test/]}"}, memory + " --app test", 0, "^OK", "base/web.yaml",

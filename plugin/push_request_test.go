@@ -104,7 +104,7 @@ func TestWayBackOverUnpushedOne(t *testing.T) {
 	s.mustType("git tag broken")
 	s.mustType(command + "HEAD~1 --write")
 	for _, rest := range []string{"HEAD~1", "HEAD~1 --push", "main^ --write"} {
-		if code, report := s.typeLine(command + rest); code == 0 || !strings.Contains(report, "you have already committed a rollback") {
+		if code, report := s.typeLine(command + rest); code == 0 || !strings.Contains(report, "your unpushed rollback") {
 			t.Errorf("%s: exit %d:\n%s", rest, code, report)
 		}
 	}

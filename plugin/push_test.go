@@ -182,7 +182,7 @@ func TestConventionalCommits(t *testing.T) {
 		{"kubectl apl history web", "fix(web)!: scale up"},
 		{"kubectl apl undo --push", "Pushed"},
 		{"git diff --exit-code before && git log -1 --format=%s", "revert: fix(web)!: scale up"},
-		{"kubectl apl undo", "That commit was an undo"},
+		{"kubectl apl undo", "which had been undone"},
 	} {
 		if got := s.mustType(step.line); !strings.Contains(got, step.want) {
 			t.Errorf("%s lacks %q:\n%s", step.line, step.want, got)

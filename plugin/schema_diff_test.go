@@ -79,8 +79,8 @@ func TestSchemaDiffOfARepository(t *testing.T) {
 	}{
 		"versions": {"two versions", []string{"wiki@1.0.0", "wiki@2.0.0", "--fail-on=breaking"}, plugin.ExitFinding, "wiki-1.0.0 to wiki-2.0.0: breaking", ""},
 		"a range":  {"the highest that it allows", []string{"wiki@1.0.0", "wiki@^1.0.0"}, plugin.ExitDone, "wiki-1.0.0 to wiki-1.5.0: compatible", ""},
-		"missing":  {"a version that is not there", []string{"wiki@1.0.0", "wiki@3.0.0"}, plugin.ExitFailed, "", `error: chart "wiki" of ` + server.URL + " at 3.0.0 was not found"},
-		"no chart": {"a chart that is not there", []string{"blog@1.0.0", "wiki@2.0.0"}, plugin.ExitFailed, "", `error: chart "blog" of `},
+		"missing":  {"a version that is not there", []string{"wiki@1.0.0", "wiki@3.0.0"}, plugin.ExitFailed, "", `error: the chart "wiki" (revision "3.0.0" of ` + server.URL + ") was not found"},
+		"no chart": {"a chart that is not there", []string{"blog@1.0.0", "wiki@2.0.0"}, plugin.ExitFailed, "", `error: the chart "blog" (`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			code, out, errOut := run(c.args...)

@@ -85,9 +85,9 @@ func TestEditGoesToOwnFiles(t *testing.T) {
 		},
 
 		"an overlay that a laptop builds on": {
-			files: with(overlays, files{"laptop/kustomization.yaml": "resources: [../staging]\n"}), want: "^Refused.*if nothing deploys laptop, add it.*--file " + overlay,
+			files: with(overlays, files{"laptop/kustomization.yaml": "resources: [../staging]\n"}), want: "^Refused.*if nothing deploys .laptop., add it.*--file " + overlay,
 		},
-		"or the top folder": {files: with(overlays, files{"kustomization.yaml": "resources: [staging]\n"}), want: "^Refused.* as in /kustomization.yaml.*--file "},
+		"or the top folder": {files: with(overlays, files{"kustomization.yaml": "resources: [staging]\n"}), want: "^Refused.* such as /kustomization.yaml.*--file "},
 		"unless that is ignored": {
 			files: with(overlays, files{"kustomization.yaml": "resources: [staging]\n", ".apl.yaml": "preview: {ignore: [/kustomization.yaml]}"}), want: "^OK", changed: overlay,
 		},
@@ -96,9 +96,9 @@ func TestEditGoesToOwnFiles(t *testing.T) {
 				"staging.yaml": teamApplication("site", folderSource("here")), "apps/staging.yaml": teamApplication("staging", folderSource("staging")),
 				"apps/kustomization.yaml": "resources: [staging.yaml]\n", "here/kustomization.yaml": "resources: [../apps]\n", "there/kustomization.yaml": "resources: [../apps]\n",
 			}),
-			want: "^Refused.*if nothing deploys there, add it.*--file " + overlay,
+			want: "^Refused.*if nothing deploys .there., add it.*--file " + overlay,
 		},
-		"an overlay that a link leads to": {files: overlays, links: files{"prod": "staging"}, want: "^Refused.*if nothing deploys prod, add it.*--file " + overlay},
+		"an overlay that a link leads to": {files: overlays, links: files{"prod": "staging"}, want: "^Refused.*if nothing deploys .prod., add it.*--file " + overlay},
 		"unless the link is ignored": {
 			files: with(overlays, files{".apl.yaml": "preview: {ignore: [/prod/]}"}), links: files{"prod": "staging"}, want: "^OK", changed: overlay,
 		},
@@ -147,7 +147,7 @@ func TestEditOfAnObjectThatAnotherAppApplies(t *testing.T) {
 		files["apps/"+name+".yaml"] = teamApplication(name, folderSource(name+", directory: {recurse: true}"))
 		files[name+"/web.yaml"] = strings.Replace(plainWeb, "name: web", "name: web\n  namespace: shop", 1)
 	}
-	newRemoteRepo(t, files).expect(t, "set replicas deployment/web 5 --app a --offline", 0, `^Warning.*the app "b" also applies this object`)
+	newRemoteRepo(t, files).expect(t, "set replicas deployment/web 5 --app a --offline", 0, `^Warning.*is also applied by the app "b"`)
 }
 
 // Each root is the installation of one cluster, although their files share a folder.

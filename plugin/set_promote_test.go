@@ -98,7 +98,7 @@ func TestPromote(t *testing.T) {
 		"a downgrade": {files: plain(webAs("web", "shop:1.9"), webAs("web", "shop:1.10")), want: "^Warning: this downgrades 1 container to an older version.*shop:1.10 -> shop:1.9", images: "shop:1.9"},
 		"containers without a partner": {
 			files: plain(webAs("web", "shop:2")+webAs("mail", "mail:1"), webAs("web", "shop:1")+webAs("bill", "bill:1")),
-			want:  "^OK.*LEFT ALONE.* prod deployment/bill main staging deployment/mail main", images: "shop:2 bill:1",
+			want:  "^OK.*SKIPPED.* prod deployment/bill main staging deployment/mail main", images: "shop:2 bill:1",
 		},
 		"no partner at all": {files: plain(webAs("mail", "mail:1"), webAs("web", "shop:1")), code: 1, want: "^Refused.*no container has a match in staging"},
 		"only the named workload": {
@@ -121,7 +121,7 @@ func TestPromote(t *testing.T) {
 		"a held job in a second source": {
 			files: with(plain(webAs("web", "shop:2"), webAs("web", "shop:1")), files{
 				"prod-jobs/all.yaml": webAs("job", "shop:0"), "apps/prod.yaml": teamApplication("prod", folderSource("prod"), folderSource("prod-jobs")),
-			}), want: "^OK.*LEFT ALONE.*deployment/job", images: "shop:2 shop:0",
+			}), want: "^OK.*SKIPPED.*deployment/job", images: "shop:2 shop:0",
 		},
 		"a chart with two tags of one image": {files: charts(ownTag, "tag: '2'\njobTag: '3'", "tag: '1'\njobTag: '1'"), want: "^OK", images: "shop:2 shop:3"},
 		"a chart with a key for the digest": {
@@ -135,7 +135,7 @@ func TestPromote(t *testing.T) {
 		"a chart in a kustomization": {files: with(inKustomization("staging", "tag: '2'\n"), inKustomization("prod", "tag: '1'\n")), want: "^OK", images: "shop:2"},
 		"an assumed source": {
 			files: with(overlays(webAs("web", "shop:1"), "", ""), files{"envs/dev/kustomization.yaml": "resources: [../../base]\nimages: [{name: shop, newTag: '2'}]\n"}),
-			args:  "prod --from envs/dev", want: "^OK.*are read from git .envs/dev.*if an Application outside git overrides them", images: "shop:2",
+			args:  "prod --from envs/dev", want: "^OK.*images of envs/dev were read from git.*if an Application outside git overrides them", images: "shop:2",
 		},
 		"several targets, and the source among them": {
 			files: with(plain(webAs("web", "shop:2"), webAs("web", "shop:1")), files{"edge/all.yaml": webAs("web", "shop:0"), "apps/edge.yaml": teamApplication("edge", folderSource("edge"))}),

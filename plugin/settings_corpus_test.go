@@ -55,7 +55,7 @@ func TestSettingsOfCorpus(t *testing.T) {
 	git("commit", "-q", "-m", "As the platform left it")
 
 	out := migrate(plugin.ExitFinding)
-	const want = "error: apps.redis-shared.password: plaintext value under a secret-like key [secret-named-key]\n" +
+	const want = "error: apps.redis-shared.password: this key is named like a secret, and has a plaintext value [secret-named-key]\n" +
 		"    env/apps/redis-shared.yaml:6:5\n    fix: "
 	if got := strings.Count(out, "\n  error: "); got != 1 || !strings.Contains(out, want) {
 		t.Errorf("the one error is the literal password of redis-shared:\n%s", out)

@@ -71,9 +71,12 @@ func plainChanges() map[string]plainChange {
 // old one in the last block.
 func (c plainChange) checkComment(t *testing.T, body string) {
 	t.Helper()
-	const oldFindings = "<details><summary>1 finding was there before this change</summary>"
+	const oldFindings = "<details><summary>1 finding already existed before this change</summary>"
 	main, old, _ := strings.Cut(body, oldFindings)
 	contains(t, main, "### "+c.heading, ".\n\n1 app: 1 changed.")
+	if c.rule == "values-secret" { // The heading is that of validate, and the words of the preview are a paragraph of their own.
+		contains(t, main, "\n\nThis change adds the Secret")
+	}
 	contains(t, old, "shop/service.yaml:5")
 	lacks(t, main, "service.yaml")
 	lacks(t, body, secret)

@@ -143,7 +143,7 @@ func (a *applicationFile) whyInvalid(appName string) placed {
 	if appName != "" { // Without a name, migrate would move all apps.
 		next = "regenerate it: " + finding.Command("kubectl apl migrate", appName)
 	}
-	return errorAt(values.PathOf("spec"), RuleShape, "spec is missing or not a map", next)
+	return errorAt(values.PathOf("spec"), RuleShape, "the field is missing, or is not a map", next)
 }
 
 // textFindings reports extra documents, Argo CD's skip marker and duplicate keys.

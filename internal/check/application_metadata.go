@@ -40,7 +40,7 @@ func (s *subject) protection() []placed {
 	}
 	switch {
 	case !s.Protected():
-		out = append(out, errorAt(at, RuleShape, "the Application is not protected, so removing its file or the root app deletes the app and its resources", finding.Prose(next)))
+		out = append(out, errorAt(at, RuleShape, "the Application is not protected from deletion. If its file or the root app is removed, Argo CD deletes the app and its resources", finding.Prose(next)))
 	case against != "":
 		out = append(out, errorAt(at, RuleShape, "sync option "+against+" conflicts with the deletion protection", finding.Prose(next)))
 	}

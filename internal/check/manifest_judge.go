@@ -38,7 +38,7 @@ func (l *documentReader) judge(ctx context.Context, item stream.Item) {
 // types checks only the names and types of an object of a built-in kind.
 func (l *documentReader) types(item stream.Item) {
 	for _, p := range apitypes.Object(item.Object) {
-		l.fault(ruleInvalid, finding.Error, l.at(slices.Concat(item.At, p.At), item.Line), "invalid resource: "+p.Message, p.Next)
+		l.fault(ruleInvalid, finding.Error, l.at(slices.Concat(item.At, p.At), item.Line), "the manifest has an invalid field: "+p.Message, p.Next)
 	}
 }
 
@@ -62,7 +62,7 @@ func (l *documentReader) dryRun(ctx context.Context, item stream.Item) (unchecke
 			l.fault(ruleUnknownField, finding.Info, at, l.safePath(p.At)+" is not a field of this kind, according to its CRD in this repo", p.Next)
 			continue
 		}
-		l.fault(ruleInvalid, finding.Error, at, "invalid resource: "+p.Message, p.Next)
+		l.fault(ruleInvalid, finding.Error, at, "the manifest has an invalid field: "+p.Message, p.Next)
 	}
 	return result.Unchecked
 }

@@ -141,10 +141,10 @@ func (c *valueCheck) edited(file string, text []byte) {
 		return
 	}
 	f := finding.Finding{File: file, Column: 1, Line: bytes.Count(text, []byte("\n")) - bytes.Count(body, []byte("\n")),
-		Message: "the file was edited by hand, because it does not match the checksum in its header",
+		Message: "the file does not match the checksum in its header, so it was probably edited by hand",
 		Next:    finding.Prose("put overrides in "+layout.CustomFile(c.unit.id)+", then run ") + finding.Command("kubectl apl reconcile")}
 	if f.Line == 0 {
-		f.Line, f.Message = 1, "the header comment with the file's checksum is missing"
+		f.Line, f.Message = 1, "the header comment with the checksum is missing, so the file was probably edited by hand"
 	}
 	c.add(RuleEdited, finding.Error, f)
 }

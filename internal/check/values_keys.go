@@ -45,7 +45,7 @@ func (l *keyFindings) unknown(tree, managed map[string]any, at known, path value
 	}
 }
 
-const wrongKey = "check the name in the chart's values.yaml, or remove it"
+const wrongKey = "look up the key in the chart's values.yaml, or remove the key"
 
 // keyHint suggests one of the known names for an unknown key.
 func keyHint(key string, value any, names []string) string {

@@ -15,7 +15,7 @@ import (
 func TestUnknownKeys(t *testing.T) {
 	unknown := func(line, column int, path, next string) finding.Finding {
 		if next == "" {
-			next = "check the name in the chart's values.yaml, or remove it"
+			next = "look up the key in the chart's values.yaml, or remove the key"
 		}
 		return finding.Finding{Rule: check.RuleUnknownKey, Severity: finding.Warning, App: "shop/web", File: customFile, Line: line, Column: column, Path: path,
 			Message: "this key is not in the chart's defaults or schema", Next: finding.Prose(next)}
@@ -34,7 +34,7 @@ func TestUnknownKeys(t *testing.T) {
 		"None":    {reason: "a chart without defaults takes anything", repo: web("", "a: 1\n", "", "")},
 		"Schema":  {reason: "the schema can know more than the defaults", repo: web("", "a: 1\nm: {s: 1, t: 1}\nxs: {any: {p: 1}}\n", "b: 0\nm: {k: 1}\n", `{"properties":{"a":{},"m":{"properties":{"s":{}}},"xs":{"additionalProperties":{"properties":{"p":{}}}}}}`), want: []finding.Finding{unknown(2, 11, "m.t", "")}},
 		"Refused": {reason: "what the schema refuses is told once", repo: web("", "zzzz: 1\n", "a: 0\n", `{"properties":{"a":{}},"additionalProperties":false}`), want: []finding.Finding{{Rule: check.RuleSchema,
-			Severity: finding.Error, App: "shop/web", File: customFile, Line: 1, Column: 1, Path: "zzzz", Message: "the schema does not allow this key", Next: "check the name in the chart's values.yaml, or remove it"}}},
+			Severity: finding.Error, App: "shop/web", File: customFile, Line: 1, Column: 1, Path: "zzzz", Message: "the schema does not allow this key", Next: "look up the key in the chart's values.yaml, or remove the key"}}},
 		"Free":     {reason: "a map of which the schema says no keys", repo: web("", "m: {t: 1}\n", "m: {k: 1}\n", `{"properties":{"m":{"type":"object"}}}`)},
 		"Managed":  {reason: "managed is the platform's business", repo: web("zzzz: 1\n", "a: 1\n", "a: 0\n", "")},
 		"Both":     {reason: "a key that the platform sets too has a meaning, and so has its name", repo: web("m: {zzzz: 1, server.insecure: true}\n", "m: {zzzz: 2, server: {insecure: 1}}\n", "m: {a: 0}\n", ""), want: []finding.Finding{unknown(1, 14, "m.server", `write it as one key, "server.insecure"; with --set, escape each dot as \.`)}},
@@ -81,16 +81,16 @@ func TestShadowed(t *testing.T) {
 		want                    []finding.Finding
 	}{
 		"Other":    {"keys that managed lacks", "a: 1\nm: {x: 1}\n", "b: 1\nm: {y: 1}\n", nil},
-		"Override": {"a scalar, and one below", "a: 1\nm:\n  x: 1\n", "a: 2\nm: {x: 2}\n", []finding.Finding{note(1, 1, "a", "overrides"+at(1), ""), note(2, 5, "m.x", "overrides"+at(3), "")}},
-		"Repeat":   {"what it says already", "a: 0x10\nl: [1]\n", "a: 16\nl: [1]\n", []finding.Finding{note(1, 1, "a", "repeats"+at(1), repeats), note(2, 1, "l", "repeats"+at(2), repeats)}},
-		"List":     {"lists are replaced whole", "l: [1, 2]\n", "l: [1]\n", []finding.Finding{note(1, 1, "l", "overrides"+at(1), "")}},
-		"Null":     {"a null takes away", "a: 1\nz: null\n", "a: null\nz: null\n", []finding.Finding{note(1, 1, "a", "removes"+at(1), ""), note(2, 1, "z", "repeats"+at(2), repeats)}},
-		"Empty":    {"an empty map does nothing", "m: {x: 1}\ne: {}\n", "m: {}\ne: {}\n", []finding.Finding{note(1, 1, "m", "an empty map does not clear"+at(1), "remove it, or set each unwanted key to null"), note(2, 1, "e", "repeats"+at(2), repeats)}},
-		"Kinds":    {"a map over a scalar, and the other way round", "a: 1\nm: {x: 1}\n", "a: {x: 1}\nm: 1\n", []finding.Finding{note(1, 1, "a", "overrides"+at(1), ""), note(2, 1, "m", "overrides"+at(2), "")}},
+		"Override": {"a scalar, and one below", "a: 1\nm:\n  x: 1\n", "a: 2\nm: {x: 2}\n", []finding.Finding{note(1, 1, "a", "your override replaces"+at(1), ""), note(2, 5, "m.x", "your override replaces"+at(3), "")}},
+		"Repeat":   {"what it says already", "a: 0x10\nl: [1]\n", "a: 16\nl: [1]\n", []finding.Finding{note(1, 1, "a", "your override repeats"+at(1), repeats), note(2, 1, "l", "your override repeats"+at(2), repeats)}},
+		"List":     {"lists are replaced whole", "l: [1, 2]\n", "l: [1]\n", []finding.Finding{note(1, 1, "l", "your override replaces"+at(1), "")}},
+		"Null":     {"a null takes away", "a: 1\nz: null\n", "a: null\nz: null\n", []finding.Finding{note(1, 1, "a", "your override removes"+at(1), ""), note(2, 1, "z", "your override repeats"+at(2), repeats)}},
+		"Empty":    {"an empty map does nothing", "m: {x: 1}\ne: {}\n", "m: {}\ne: {}\n", []finding.Finding{note(1, 1, "m", "an empty map does not clear"+at(1), "remove it, or set each unwanted key to null"), note(2, 1, "e", "your override repeats"+at(2), repeats)}},
+		"Kinds":    {"a map over a scalar, and the other way round", "a: 1\nm: {x: 1}\n", "a: {x: 1}\nm: 1\n", []finding.Finding{note(1, 1, "a", "your override replaces"+at(1), ""), note(2, 1, "m", "your override replaces"+at(2), "")}},
 		"EmptyMap": {"keys below an empty map", "m: {}\n", "m: {x: 1}\n", nil},
-		"Falsy":    {"false and empty text are values", "a: true\nb: x\n", "a: false\nb: ''\n", []finding.Finding{note(1, 1, "a", "overrides"+at(1), ""), note(2, 1, "b", "overrides"+at(2), "")}},
+		"Falsy":    {"false and empty text are values", "a: true\nb: x\n", "a: false\nb: ''\n", []finding.Finding{note(1, 1, "a", "your override replaces"+at(1), ""), note(2, 1, "b", "your override replaces"+at(2), "")}},
 		"SecretKey": {"a key that is a secret itself is not shown", "https://u:q9Zx8Lm2Tr5Yu7@example.test: 1\n", "https://u:q9Zx8Lm2Tr5Yu7@example.test: 2\n",
-			[]finding.Finding{note(1, 1, `["***"]`, "overrides"+at(1), "")}},
+			[]finding.Finding{note(1, 1, `["***"]`, "your override replaces"+at(1), "")}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if diff := cmp.Diff(tc.want, web(tc.managed, tc.custom, "", "").run(t, check.Options{}, check.RuleShadowed)); diff != "" {

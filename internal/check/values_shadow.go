@@ -44,15 +44,15 @@ func (s *shadow) maps(managed, custom map[string]any, at values.Path) {
 		case underIsMap && overIsMap && len(overMap) > 0:
 			s.maps(underMap, overMap, at.Key(key))
 		case values.Equal(under, over) && rawvalues.FileOf(s.raw(), at.Key(key)) != "":
-			s.report(at, key, "repeats the value from the web console, which is already in %s", "")
+			s.report(at, key, "your override repeats the value from the web console, which is already in %s", "")
 		case values.Equal(under, over):
-			s.report(at, key, "repeats the value that the platform sets at %s", "remove it, unless you want to pin the value")
+			s.report(at, key, "your override repeats the value that the platform sets at %s", "remove it, unless you want to pin the value")
 		case underIsMap && overIsMap:
 			s.report(at, key, "an empty map does not clear the value that the platform sets at %s", "remove it, or set each unwanted key to null")
 		case over == nil:
-			s.report(at, key, "removes the value that the platform sets at %s", "")
+			s.report(at, key, "your override removes the value that the platform sets at %s", "")
 		default:
-			s.report(at, key, "overrides the value that the platform sets at %s", "")
+			s.report(at, key, "your override replaces the value that the platform sets at %s", "")
 		}
 	}
 }

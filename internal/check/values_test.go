@@ -189,7 +189,7 @@ func TestSecretSays(t *testing.T) {
 	list := r.run(t, check.Options{}, check.RuleSecret)
 	want := []finding.Finding{{
 		Rule: check.RuleSecret, Severity: finding.Error, App: "shop/web", File: customFile, Line: 3, Column: 5, Path: `db["pass word"].password`,
-		Message: "plaintext value under a secret-like key, found by the rule secret-named-key",
+		Message: "this key is named like a secret, and has a plaintext value (detector: secret-named-key)",
 		Next: "use a reference (existingSecret, secretKeyRef), or add an exception under secrets: in .apl.yaml: " +
 			`- {app: shop/web, path: "db[\"pass word\"].password", rule: secret-named-key, reason: "..."}`,
 		Secret: finding.Secret{Rule: "secret-named-key"},

@@ -127,7 +127,8 @@ const (
 	// quotation matches what a message quotes.
 	quotation = `"(?:[^"\\]|\\.)*"|'[^']*'`
 	// nounOfName matches the words after which our messages quote a name, and never a value. The last alternative is a kind.
-	nounOfName = `\b(?:apps?|chart|(?:chart|kustomization|manifests) in|(?:the|no) (?:alias|container|entry|field|function|keys?|namespace|port))|` +
+	nounOfName = `\b(?:apps?|charts?|revision|Security level|group to|nothing deploys|(?:chart|kustomization|manifests) in)|` +
+		`\b(?:the|no) (?:alias|container|entry|field|function|keys?|namespace|port)|` +
 		`(?:^|\b(?:the|no|of|to|and) |, )[A-Z][A-Za-z]*(?: Gateway)?`
 	quotedName = `"[\w./@-]+"`
 )

@@ -213,7 +213,7 @@ func (c *description) explain(ctx context.Context) {
 	case graph.IsSkipped(before):
 		c.leaveOut(before, result.NotCompared)
 	case before != nil:
-		c.leaveOut(fmt.Errorf("the app was broken before this change, so there is nothing to compare with: %w", before), result.Changed)
+		c.leaveOut(fmt.Errorf("the app did not render before this change, so it cannot be compared. The error was: %w", before), result.Changed)
 	}
 	if c.Result == result.Removed && before != nil {
 		c.Risks = rendered.UnknownLoss(ctx, c.Comparison)

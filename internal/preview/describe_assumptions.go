@@ -27,7 +27,7 @@ func (c *description) stateAssumptions() {
 		}
 	}
 	if c.Pair.IsPassedOver() && c.Reason == "" {
-		detail := "something outside git applies " + c.Pair.Root().Node().File + ", because no app in git applies that file"
+		detail := c.Pair.Root().Node().File + " is applied in some other way, because no parent app syncs that file"
 		c.Assume(result.Assumption{Kind: result.AssumedApplication, Detail: detail})
 	}
 	c.assumeBuildOptions()

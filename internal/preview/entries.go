@@ -70,8 +70,8 @@ func unrendered(found *assume.Map, p *graph.Pair, shown witnesses, detector *sec
 		entry.Cause = result.CauseUnavailable
 		entry.IsUnavailable = true
 		url = argocd.RedactURL(url)
-		cause := errors.New("the app deploys from " + url + ", which is not a remote of this clone but may be the same repository")
-		entry.SetReason(finding.WithNext(cause, finding.Advicef("pass --repo-map %s=. if that URL is this repo", url)))
+		cause := errors.New("the app deploys from " + url + ", which is not a remote of this clone")
+		entry.SetReason(finding.WithNext(cause, finding.Advicef("pass --repo-map %s=. if that URL is this repository", url)))
 		return entry, true
 	}
 	err := whyUnknown(n)

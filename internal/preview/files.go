@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
@@ -21,7 +22,8 @@ import (
 // accountForFiles returns an entry for each changed file that an app could deploy, but that no app reads. It adds the
 // charts whose Applications are unknown, and the links that Argo CD refuses.
 func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[string]error) (entries []result.App) {
-	const noReader = "no known Application reads this path; pass its Application with -f, or add the path to preview.ignore in .apl.yaml"
+	const noReader = "no known Application reads this path"
+	const nameReader = "pass its Application with -f, or add the path to preview.ignore in .apl.yaml"
 	l := apps.NewLedger(pairs)
 	omitted := map[graph.Omission]bool{}
 	onOtherBranch := sync.OnceValue(func() changeset.Paths { return apps.NamedForOtherBranches(pairs, l) })
@@ -30,7 +32,7 @@ func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[s
 		case apps.Work.Tree.Escapes(name) && !apps.Base.Tree.Escapes(name):
 			entries = append(entries, escapingLink(name))
 		case failedGuesses[name] != nil:
-			entry := unowned(name, fmt.Sprintf("%s. Note that %v", noReader, failedGuesses[name]))
+			entry := unowned(name, fmt.Sprintf("%s, and %v", noReader, failedGuesses[name]), nameReader)
 			if broken, isBroken := errors.AsType[assume.BrokenGuessError](failedGuesses[name]); isBroken {
 				entry.Rendering = result.FailsAlike
 				entry.Unproven = []string{name}
@@ -39,18 +41,19 @@ func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[s
 			entries = append(entries, entry)
 		case !apps.IsUnowned(name, l):
 		case onOtherBranch().Covers(name):
-			entries = append(entries, unowned(name, "the apps that read this path track another branch, so they were not compared"))
+			entries = append(entries, unowned(name, "the apps that read this path track another branch, so they were not compared", ""))
 		case isOmitted && omitted[omission]:
 		case isOmitted:
 			omitted[omission] = true
-			entries = append(entries, unowned(omission.Path, omission.Kustomization+" does not list it, so it is not deployed; add it there, or remove it"))
+			entries = append(entries, unowned(omission.Path, omission.Kustomization+" does not list this path, so no known app deploys it",
+				"add the path to that kustomization, or delete the path"))
 		default:
-			entries = append(entries, unowned(name, noReader))
+			entries = append(entries, unowned(name, noReader, nameReader))
 		}
 	}
 	for _, dir := range changeset.TopCharts(apps.Work.Tree) {
 		if chart := path.Join(dir, render.ChartFile); !l.Read.Covers(chart) && !apps.Ignores(chart) && render.DeclaresApps(apps.Work.Tree, dir) {
-			entry := unowned(dir, "this chart can create Applications, but creates none with its default values; pass the Application that deploys the chart with -f")
+			entry := unowned(dir, "this chart can create Applications, but creates none with its default values", "pass the Application that deploys the chart with -f")
 			entry.Reach = assume.ReachOfUnknownChart(apps.Changes, dir)
 			entries = append(entries, entry)
 		}
@@ -61,8 +64,7 @@ func accountForFiles(apps *graph.Graph, pairs []*graph.Pair, failedGuesses map[s
 // unrenderedGuesses returns an entry for each assumed app that does not render without its Application.
 func unrenderedGuesses(failed map[string]error) (entries []result.App) {
 	for _, name := range slices.Sorted(maps.Keys(failed)) {
-		entry := unowned(name, "")
-		entry.SetReason(finding.WithNext(errors.New("its Application is not in git"), finding.Advicef("pass the Application with -f (%v)", failed[name])))
+		entry := unowned(name, "its Application is not in git", finding.Advicef("pass the Application with -f (%v)", failed[name]))
 		entry.IsAssumed = true
 		entries = append(entries, entry)
 	}
@@ -112,8 +114,10 @@ func omissionOf(apps *graph.Graph, l graph.Ledger, name string) (graph.Omission,
 	return graph.Omission{}, false
 }
 
-func unowned(name, reason string) result.App {
-	return result.App{Name: name, File: name, Result: result.NotCompared, Cause: result.CauseUnowned, Reason: reason}
+// unowned returns the entry of a path that no known app reads. The next step can be "".
+func unowned(name, why string, next finding.Advice) result.App {
+	reason := phrase.Join("; ", why, next.String())
+	return result.App{Name: name, File: name, Result: result.NotCompared, Cause: result.CauseUnowned, Reason: reason, Next: next}
 }
 
 func escapingLink(name string) result.App {

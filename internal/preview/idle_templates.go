@@ -64,7 +64,7 @@ func (c *description) showsChangeOf(file string) bool {
 }
 
 func (c *description) noteIdleTemplates(files []string) {
-	const effect = " produce no output with the values in git, but the app may be deployed with other values"
+	const effect = " have no effect with the values in git, but the app may be deployed with other values"
 	const next = "pass the app's Application with -f"
 	if c.Result == result.Same {
 		const few = 10

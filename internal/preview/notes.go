@@ -55,11 +55,11 @@ func branchNotes(apps *graph.Graph, pairs []*graph.Pair, descriptions []*descrip
 		note(elsewhere[branch], "tracks"+cause+"it yet", "track"+cause+"them yet")
 	}
 	for _, branch := range slices.Sorted(maps.Keys(assumed)) {
-		when := " this change once it is on the branch " + phrase.Quote(branch)
+		when := " this change after you push or merge it to the branch " + phrase.Quote(branch)
 		note(assumed[branch], "gets"+when, "get"+when)
 	}
 	if frozen != nil {
-		const cause = " not updated, because the applicationsSync policy of the ApplicationSet prevents updates"
+		const cause = " not updated by this change, because the ApplicationSet's applicationsSync policy prevents updates"
 		note(frozen, "is"+cause, "are"+cause)
 	}
 	return notes

@@ -152,7 +152,7 @@ func (p *platform) explain(entry *result.App) {
 	for _, file := range p.Unloaded {
 		if entry.Cause == result.CauseUnowned && entry.File == file.Path {
 			entry.Cause = result.CauseOperator
-			entry.Reason = file.Reason
+			entry.SetReason(errors.New(file.Reason))
 		}
 	}
 	if application := p.inline(entry.Application); application != nil {

@@ -86,11 +86,11 @@ func (c *description) noteAnswer(subject string, answer dryrun.Answer, trees ...
 	}
 	if len(answer.Inherited) > 0 {
 		p := answer.Inherited[0]
-		message := "the " + subject + " was already invalid before your change, and cannot sync"
+		why := p.Message
 		if len(p.At) > 0 {
-			message += " because of its field " + found.PathText(p.At)
+			why = found.PathText(p.At) + ": " + why
 		}
-		message += ": " + p.Message
+		message := "the " + subject + " cannot sync (" + why + "). It was already invalid before your change"
 		note(finding.Finding{Rule: dryrun.RuleRefused, Severity: finding.Info, Message: message}, p)
 	}
 }

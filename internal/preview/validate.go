@@ -156,7 +156,7 @@ func isOfAssumedParent(p *graph.Pair) bool { return p.IsOnDemand() && p.Owner !=
 // asUnchecked returns the entry of an app that fails to render as that of an app which was not checked. The real Application of its
 // parent may give it the value that it lacks.
 func asUnchecked(a result.App) result.App {
-	cause := "the app fails, possibly only because the values of its parent chart are guessed"
+	cause := "the app does not render with the values that were guessed for its parent chart"
 	if i := slices.IndexFunc(a.Findings, func(f finding.Finding) bool { return f.Rule == result.RuleFailed }); i >= 0 {
 		cause += ": " + a.Findings[i].WithRemark("").Message
 	}

@@ -140,5 +140,5 @@ func (s *loading) doubtStandIns(ctx context.Context, files Chart, failure error)
 	if err != nil && err.Error() == failure.Error() {
 		return failure
 	}
-	return fmt.Errorf("%w: %w", refusalError{ErrPlugin, "the app fails, possibly only because the preview replaces its encrypted values with placeholders"}, failure)
+	return fmt.Errorf("%w: %w", refusalError{ErrPlugin, "the app does not render with placeholders in place of its encrypted values"}, failure)
 }

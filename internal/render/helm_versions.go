@@ -125,7 +125,7 @@ func (c *helmChoice) renderedByHelm3(helm4 *Release) (*Release, error) {
 }
 
 func (s *loading) warnOfHelm4(cause string) {
-	s.warnings.add(cause + ", which works only in " + argoversion.HelmVersion4.Versions())
+	s.warnings.add(cause + ", so it requires " + argoversion.HelmVersion4.Versions())
 }
 
 func (s *loading) asksForHelm4() bool { return s.options.Helm != nil && s.options.Helm.Version == "v4" }

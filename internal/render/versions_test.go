@@ -89,9 +89,9 @@ func chartPrinting(expression string, more files) app {
 }
 
 func TestVersionsOfArgoCD(t *testing.T) {
-	const needsHelm4 = `[the chart "web" needs Helm 4, which works only in Argo CD 3.5 or later]`
+	const needsHelm4 = `[the chart "web" needs Helm 4, so it requires Argo CD 3.5 or later]`
 	const needsHelm3 = `[the chart "web" needs Helm 3, so it fails in Argo CD 3.5 or later]`
-	const external = `values.schema.json refers to "https://schemas.example.test/v.json", which Helm refuses in Argo CD 3.6.5 or later`
+	const external = `values.schema.json refers to the remote schema "https://schemas.example.test/v.json", which is not allowed in Argo CD 3.6.5 or later`
 	const usedRef = `{"properties": {"v": {"$ref": "https://schemas.example.test/v.json"}}}`
 	with := func(a app, source string) app {
 		a.source = source
@@ -130,10 +130,10 @@ func TestVersionsOfArgoCD(t *testing.T) {
 		"that function in helmCharts":     {inKustomization, "", "a=default. " + needsHelm4},
 		"a chart that checks for Helm 4":  {guarded, "", "a=. []"},
 		"a chart that checks for Helm 3":  {old, "", "a=. " + needsHelm3},
-		"that chart with Helm 4":          {old, "3.5", "where the template rejects the values; run helm template for details []"},
+		"that chart with Helm 4":          {old, "3.5", "because the template rejects a value; run helm template for details []"},
 		"values that only Helm 3 parses":  {with(onSeparator, "helm: {valueFiles: [one.yaml]}"), "", "a=first. " + needsHelm3},
-		"a chart that neither renders":    {chartPrinting(`fail "never"`, nil), "", "where the template rejects the values; run helm template for details []"},
-		"helm.version":                    {with(chartPrinting(".Capabilities.HelmVersion.Version | trunc 2", nil), "helm: {version: v4}"), "", "a=v4. [helm.version asks for Helm 4, which works only in Argo CD 3.5 or later]"},
+		"a chart that neither renders":    {chartPrinting(`fail "never"`, nil), "", "because the template rejects a value; run helm template for details []"},
+		"helm.version":                    {with(chartPrinting(".Capabilities.HelmVersion.Version | trunc 2", nil), "helm: {version: v4}"), "", "a=v4. [helm.version asks for Helm 4, so it requires Argo CD 3.5 or later]"},
 		"helm.version with Helm 3":        {with(chartPrinting("1", nil), "helm: {version: v4}"), "3.4.3", "helm.version must be v3"},
 		"durations":                       {durations, "", "which Helm has only in Argo CD 3.6 or later"},
 		"durations with Helm 4.2":         {durations, "3.5.13", "function durationSeconds needs Helm 4.3, which comes with Argo CD 3.6 or later"},

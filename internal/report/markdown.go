@@ -67,7 +67,7 @@ func (m *markdown) report(r *Report, room int) string {
 	if r.Preface.Title != "" {
 		m.writePreface(r, room/4)
 	}
-	m.write(phrase.Join("\n\n", "### "+markOf(r)+" "+prose(r.Verdict), prose(r.Counts), prose(r.Outcome)) + "\n")
+	m.write(phrase.Join("\n\n", "### "+markOf(r)+" "+prose(r.Verdict), paragraph(r.Details, ""), prose(r.Outcome)) + "\n")
 	groups := r.mainGroups()
 	if at := r.OtherFindingsAt; at != nil {
 		m.groups(r, groups[:*at])
@@ -239,13 +239,19 @@ func (m *markdown) cause(r *Report, c cause) {
 		m.write(fmt.Sprintf("  - and %d more\n", c.More))
 	}
 	for _, fix := range c.Fixes {
-		var lines []string
-		for _, line := range adviceLines(fix) {
-			lines = append(lines, prose(line))
-		}
-		const lineBreak = "  \n    " // Two spaces break the line, and the indent keeps the next line in the item.
-		m.write("  - Fix: " + strings.Join(lines, lineBreak) + "\n")
+		const indent = "    " // keeps each further line in the item
+		m.write("  - Fix: " + paragraph(adviceLines(fix), indent) + "\n")
 	}
+}
+
+// paragraph returns lines of prose that stay separate lines when they are rendered. The indent precedes all but the first.
+func paragraph(lines []string, indent string) string {
+	var escaped []string
+	for _, line := range lines {
+		escaped = append(escaped, prose(line))
+	}
+	const lineBreak = "  \n" // Without the two spaces, GitLab joins the lines.
+	return strings.Join(escaped, lineBreak+indent)
 }
 
 // code returns text as a code span, in which GitHub renders no markup, links or mentions.

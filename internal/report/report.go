@@ -19,12 +19,13 @@ type Report struct {
 	Verdict string
 	// Continues is true for a later part of a report that is printed as it goes. Only text shows such parts.
 	Continues bool
-	Failed    bool   // marks the verdict as a failure
-	Doubtful  bool   // marks a verdict that is no failure as incomplete, or as one with warnings
-	Neutral   bool   // in Markdown, keeps the green mark from a verdict that is neither of these
-	Counts    string // a line that follows the verdict in every format
-	Summary   string // a line that follows the verdict; only text shows it
-	Outcome   string // what was written, and where
+	Failed    bool // marks the verdict as a failure
+	Doubtful  bool // marks a verdict that is no failure as incomplete, or as one with warnings
+	Neutral   bool // in Markdown, keeps the green mark from a verdict that is neither of these
+	// Details follow the verdict in every format. Each has one fact, and gets a line of its own.
+	Details []string
+	Summary string // a line that follows the details; only text shows it
+	Outcome string // what was written, and where
 	// OutcomeLast makes text show the outcome after the groups, so that the cause of a verdict follows it directly.
 	OutcomeLast bool
 	// Remarks are lines that text shows before such an outcome.
@@ -87,6 +88,11 @@ func (g Group) wholeDiff() []string {
 		lines = append(lines, listing.Lines...)
 	}
 	return lines
+}
+
+// AddDetails appends the details that are not empty.
+func (r *Report) AddDetails(details ...string) {
+	r.Details = append(r.Details, group.Where(details, func(detail string) bool { return detail != "" })...)
 }
 
 // Add appends the groups that are not empty.

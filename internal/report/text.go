@@ -37,7 +37,9 @@ func (t *Text) Render(r *Report) string {
 	for _, line := range wrap(r.Verdict, t.Width, false) {
 		t.line(t.paint(style, line))
 	}
-	t.prose("", r.Counts, false)
+	for _, detail := range r.Details {
+		t.prose("", detail, false)
+	}
 	t.prose("", r.Summary, false)
 	var closing []string
 	if r.OutcomeLast {

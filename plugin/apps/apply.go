@@ -65,7 +65,7 @@ func (o *applyOptions) run(ctx context.Context, _ []string) error {
 		o.argo.apps = manifests.Apps
 	}
 	if len(o.argo.apps) == 0 {
-		return finding.Errorf("specify the target app with --app; %s lists the apps", finding.Command("kubectl apl get"))
+		return finding.Errorf("specify the target app with --app; to list the apps, run %s", finding.Command("kubectl apl get"))
 	}
 	if err := o.checkWriteFlags(); err != nil {
 		return err

@@ -99,7 +99,8 @@ func (o *diffOptions) run(ctx context.Context, names []string) error {
 	differ, diffs := !result.Clean(), report.Group{}
 	if o.HumanReadable() {
 		// As with kubectl diff, standard output stays empty when nothing differs.
-		o.PrintStderr(&report.Report{Verdict: view.Diff(result, diffs).Verdict, Failed: differ})
+		whole := view.Diff(result, diffs)
+		o.PrintStderr(&report.Report{Verdict: whole.Verdict, Details: whole.Details, Failed: differ})
 		texts, err := result.Texts()
 		if program := o.Getenv(externalDiff); err == nil && program != "" && len(texts) > 0 {
 			differ, err = o.external(ctx, program, texts)

@@ -210,7 +210,7 @@ func (o *diffOptions) openSides(ctx context.Context, open opener) (*source.Repo,
 	chartsFromInputs := o.charts.Dir != "" && !o.Cmd.Flags().Changed("charts")
 	if err == nil && o.Has("base") && chartsFromInputs && !o.sameChartsInput(repo) {
 		repo.Close()
-		return nil, fmt.Errorf("your change sets inputs.charts in %s. For safety, diff ignores that setting; pass the folder with --charts", layout.ConfigFile)
+		return nil, fmt.Errorf("your change edits inputs.charts in %s, and for safety diff does not use that folder; pass it with --charts DIR", layout.ConfigFile)
 	}
 	return repo, err
 }

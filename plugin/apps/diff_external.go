@@ -50,7 +50,7 @@ func (o *diffOptions) external(ctx context.Context, command string, texts []comp
 		if externalArgument.MatchString(word) {
 			args = append(args[:len(args):len(args)], word)
 		} else if word != "" {
-			o.Warn("%s: argument %q is left out, as kubectl diff does", externalDiff, word)
+			o.Warn("ignoring the argument %q of %s, because it has special characters; kubectl diff ignores it too", word, externalDiff)
 		}
 	}
 	program := exec.CommandContext(ctx, words[0], args...)

@@ -39,7 +39,7 @@ func (o *diffOptions) ignoredPaths(repo *source.Repo) func(path string) bool {
 		file, err := readConfigOf(side, name)
 		if err != nil {
 			// An error would also stop the preview of the change that repairs the file.
-			o.Warn("no paths are ignored, because %s is invalid in %s: %v", name, where, err)
+			o.Warn("preview.ignore is not applied, because %s is invalid in %s: %v", name, where, err)
 			continue
 		}
 		patterns := strings.Join(file.PreviewIgnore, "\n")
@@ -94,7 +94,7 @@ func (o *diffOptions) newExceptions(repo *source.Repo, detector *secret.Detector
 			return old.App == e.App && old.File == e.File && old.Path == e.Path && old.Rule == e.Rule
 		}
 		if e.Rule != scan.RuleLeftOut && !slices.ContainsFunc(earlier, isSame) {
-			note := fmt.Sprintf(`The change adds an exception that allows the secret %s of %s in git, with the reason "%s".`, e.Path, cmp.Or(e.File, e.App.String()), e.Reason)
+			note := fmt.Sprintf(`The change adds an exception, so that the secret %s of %s can be committed. The reason given is "%s".`, e.Path, cmp.Or(e.File, e.App.String()), e.Reason)
 			notes = append(notes, phrase.Printable(detector.Mask(note)))
 		}
 	}

@@ -146,7 +146,7 @@ func (o *undoOptions) hasFailed(mark string) bool {
 func (o *undoOptions) finish(ctx context.Context, result *undo.Result) error {
 	if result.Refusal != "" {
 		r := o.View().Edits(result.Edits)
-		r.Verdict = fmt.Sprintf("Refused: cannot revert %.10s: %s.", result.Commit, result.Refusal)
+		r.Verdict = fmt.Sprintf("Refused: cannot revert %.10s. Reason: %s.", result.Commit, result.Refusal)
 		r.Next = result.Next
 		return o.Finish(r, result, true, cli.Outcome{Text: "Nothing was written."})
 	}

@@ -20,7 +20,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/helmversion"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/environments"
@@ -214,13 +213,13 @@ func (o *validateOptions) printResult(result *check.Result, rules []finding.Rule
 	added.Summary.Objects = run.Summary.Objects
 	r := view.Validate(added, added.Fails(o.failOn), check.NewExcerpts(read, secret.New()).Line)
 	if !r.Failed && added.Summary.Errors > 0 {
-		r.Summary = "The errors do not fail the check, because of --fail-on=" + string(o.failOn) + "."
+		r.AddDetails("The errors do not fail the check, because of --fail-on=" + string(o.failOn) + ".")
 	}
 	o.View().CountUnknowns(r)
 	view.AddOldFindings(r, added.Summary, old.Findings)
-	assumed := view.AssumedApps(o.others, "get -o wide")
-	r.Outcome = phrase.Join(" ", view.Coverage(run.Summary, result.Objects.FailedRenders, o.unchecked), assumed, o.known.Age(o.Env.Now()))
-	r.Outcome = phrase.Join(" ", append([]string{r.Outcome}, o.known.NewerVersions()...)...)
+	r.AddDetails(view.Coverage(run.Summary, result.Objects.FailedRenders, o.unchecked)...)
+	r.AddDetails(view.AssumedApps(o.others, "get -o wide"), o.known.Age(o.Env.Now()))
+	r.AddDetails(o.known.NewerVersions()...)
 	data := cli.CustomData{Result: run, Print: func(w io.Writer) error { return cli.PrintValidation(w, o.Format, cli.Style{}, run, nil) }}
 	return o.Finish(r, data, r.Failed, cli.Outcome{})
 }

@@ -44,6 +44,6 @@ func (o *validateOptions) readSettings(ctx context.Context, tree *repotree.Tree,
 	if !o.staged && strings.TrimSpace(changed) == layout.ConfigFile {
 		return settings, nil
 	}
-	o.Warn("your change relaxes the checks in %s, and this run ignores those settings; commit them separately first", layout.ConfigFile)
+	o.Warn("your change relaxes the checks in %s, so this run uses the earlier, stricter settings; commit that file separately first", layout.ConfigFile)
 	return strict, nil
 }

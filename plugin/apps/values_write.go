@@ -11,7 +11,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/check/decision"
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/appedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitrepo"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move"
 	"github.com/kubectl-apl/kubectl-apl/internal/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/render/chart"
@@ -79,10 +78,11 @@ func (o *valuesOptions) finishEdit(ctx context.Context, edits *appedit.Edits) er
 // effect to show.
 func (o *valuesOptions) editReport(edits *appedit.Edits) *report.Report {
 	if o.isFinishing && edits.Effect == nil && !edits.Refused() {
-		return &report.Report{Verdict: "OK: an earlier run has already committed this edit.", Summary: o.caution}
+		return &report.Report{Verdict: "OK: an earlier run of this command has already made the commit.", Summary: o.caution}
 	}
 	r := o.View().Edits(edits)
-	r.Summary = phrase.Join(" ", o.preface, o.caution)
+	r.AddDetails(o.preface)
+	r.Summary = o.caution
 	r.Next = append(o.stepsToNameFile(edits), r.Next...)
 	if file := edits.LowerFile(); file != "" {
 		r.Next = append(r.Next, o.stepToLowerFile(file, edits))

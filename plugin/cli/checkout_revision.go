@@ -89,7 +89,7 @@ func (c *chartCheckout) read(ctx context.Context, revision string, store *chart.
 		found.problem += fmt.Sprintf(", which cannot be read from it (%v)", err)
 	}
 	if found.isOther {
-		c.warn("%s, so its files are not used", found.problem)
+		c.warn("%s", phrase.Join("; ", found.problem+", so its files are not used", found.next))
 		return ""
 	}
 	if found.problem != "" {
@@ -101,6 +101,8 @@ func (c *chartCheckout) read(ctx context.Context, revision string, store *chart.
 // mismatch says how a checkout differs from a revision. The zero value means that it does not.
 type mismatch struct {
 	problem string
+	// next says how to get the revision into the checkout, or is "".
+	next string
 	// isOther is true if the files on disk are known to be those of another revision.
 	isOther bool
 	// commit is that of the revision, if the clone has it in its history.
@@ -125,11 +127,11 @@ func (c *chartCheckout) compare(ctx context.Context, revision string) mismatch {
 	if commit == head {
 		return mismatch{problem: c.changes(ctx)}
 	}
-	at, _ := c.git.Line(ctx, "describe", "--tags", "--always") // cannot fail once rev-parse has succeeded
 	if commit == "" {
-		return mismatch{problem: fmt.Sprintf("%s is at %s, and lacks the target revision %s (to get it, run git fetch --tags there)", subject, at, name), isOther: true}
+		return mismatch{problem: subject + " lacks the target revision " + name, next: "run git fetch --tags in the checkout", isOther: true}
 	}
-	return mismatch{problem: fmt.Sprintf("%s is at %s, but the target revision is %s", subject, at, name), isOther: true, commit: commit}
+	at, _ := c.git.Line(ctx, "describe", "--tags", "--always") // cannot fail once rev-parse has succeeded
+	return mismatch{problem: fmt.Sprintf("%s is at %s, but the app deploys %s", subject, at, name), isOther: true, commit: commit}
 }
 
 // resolve returns the commit of a revision, or "". HEAD counts as a branch.

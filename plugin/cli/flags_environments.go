@@ -41,7 +41,7 @@ func (f Flags) Environments(in *environments.Inputs) {
 func ReadFleet(in environments.Inputs) (*environments.Fleet, error) {
 	hasRepos := in.Apps != "" || len(in.Tenants) > 0
 	if in.Defaults == "" || !hasRepos {
-		return nil, errors.New("this command needs --defaults, together with --apps or --tenants; pass these flags, or set them under inputs in .apl.yaml")
+		return nil, errors.New("this command needs --defaults FILE, and also --apps DIR or --tenants DIR; pass them, or set them under inputs in .apl.yaml")
 	}
 	return environments.Read(in)
 }

@@ -19,7 +19,7 @@ func TestSchemaCases(t *testing.T) {
 		"D1 subchart": {reason: "Helm puts global into a subchart's values", schema: closed, below: true, text: "db: {size: 1}\n",
 			denied: []string{`db.global: the chart's default values do not match its schema: the schema does not allow this key; allow "global"`, "disable the subchart"}},
 		"D3": {reason: "drafts changed under old schemas", schema: `{"properties":{"size":{"minimum":1,"exclusiveMinimum":true}}}`, text: "size: 2\n", warned: []string{"set $schema to draft-04", "schema-unusable"}},
-		"D5": {reason: "nothing is fetched, and nothing counts as valid", schema: `{"properties":{"pod":{"$ref":"https://schemas.example.test/pod.json"}}}`, text: "size: 1\n", warned: []string{"which is never downloaded"}},
+		"D5": {reason: "nothing is fetched, and nothing counts as valid", schema: `{"properties":{"pod":{"$ref":"https://schemas.example.test/pod.json"}}}`, text: "size: 1\n", warned: []string{"remote schemas are not downloaded"}},
 		"D7": {reason: "Helm lets it pass", schema: `{"$schema":"http://json-schema.org/draft-07/schema#","properties":{"a":{"$ref":"urn:acme:a"}}}`, text: "a: {b: 1}\n", warned: []string{"part of the schema was not checked"}},
 		"D9": {reason: "numbers are what Helm reads", schema: `{"properties":{"a":{"type":"integer"},"b":{"type":"integer"},"port":{"type":"integer","maximum":65535},"e":{"enum":[1,2]}}}`,
 			text: "a: 1.0\nb: 1e6\nport: 0177777\ne: 1.0\n"},

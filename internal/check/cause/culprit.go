@@ -97,7 +97,7 @@ func (a App) Blame(ctx context.Context, layer map[string]any) values.Path {
 // Failure describes a failed render of an app with custom values, and returns the key that causes it or nil. Without a
 // key, the finding has no place. The caller sets rule and severity.
 func (a App) Failure(ctx context.Context, cause error, showPath func(values.Path) string) (finding.Finding, values.Path) {
-	f := finding.Finding{Message: cause.Error(), Next: "fix the values or the chart: Argo CD cannot sync the app"}
+	f := finding.Finding{Message: cause.Error(), Next: "correct the values or the chart; until you do, Argo CD cannot sync the app"}
 	if !errors.Is(cause, chart.ErrRender) { // After a timeout, each further render would take as long.
 		return f, nil
 	}

@@ -246,7 +246,7 @@ func TestCompare(t *testing.T) {
 		"a schema that cannot be used": {
 			reason: "what cannot be looked at is never fine", verdict: drift.Breaking,
 			before: map[string]string{"values.yaml": "a: 1"}, after: map[string]string{"values.yaml": "a: 1", "values.schema.json": `{"$ref":"https://schemas.example.test/x.json"}`},
-			findings: []string{`error schema-unusable new:0:0 : the values.schema.json of web cannot be used: the schema refers to "https://schemas.example.test/x.json", which is never downloaded; save a copy as DIR/schemas.example.test/x.json and pass --schema-dir DIR, or ask the chart's maintainers to inline the reference`},
+			findings: []string{`error schema-unusable new:0:0 : the values.schema.json of web cannot be used: the schema refers to "https://schemas.example.test/x.json", and remote schemas are not downloaded; save a copy as DIR/schemas.example.test/x.json and pass --schema-dir DIR, or ask the chart's maintainers to inline the reference`},
 		},
 		"the new chart refuses itself": {
 			reason: "that is the chart's fault", verdict: drift.Breaking,

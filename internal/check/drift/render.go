@@ -37,7 +37,7 @@ func (u *appCheck) render(ctx context.Context) {
 		return
 	}
 	failure, details := finding.Split(err)
-	f := finding.Finding{Rule: "custom-breaks", Severity: finding.Error, File: u.app.Custom.Path, Message: "after the upgrade, " + failure}
+	f := finding.Finding{Rule: "custom-breaks", Severity: finding.Error, File: u.app.Custom.Path, Message: "with the new chart version, " + failure}
 	f.Next = finding.JoinAdvice("; ", "change the values so that the new chart accepts them, and then upgrade", details)
 	_, before := u.trial(u.in.Old).Try(ctx)
 	switch {
@@ -46,7 +46,7 @@ func (u *appCheck) render(ctx context.Context) {
 	case before != nil && u.in.Old.Chart.Incomplete() == nil:
 		f.Rule, f.Severity, f.Next = "values-render", finding.Warning, "run "+finding.Command("kubectl apl validate")+
 			", and fix that first"
-		f.Message = "both before and after the upgrade, " + failure
+		f.Message = "with both the old and the new chart version, " + failure
 	case strings.Contains(err.Error(), "parse error"):
 		f.Next = "repair the chart's template; no value can"
 	case errors.Is(err, chart.ErrRender): // after a timeout, each further render would take as long

@@ -131,7 +131,7 @@ func describeChange(key values.Path, c treediff.Change, masker *mask.Masker) str
 			return place
 		}
 		if len(c.Path) <= 1 {
-			return phrase.Value(value)
+			return "the value " + phrase.Value(value)
 		}
 		return phrase.Value(value) + " at " + place
 	}

@@ -100,7 +100,7 @@ func (j *judge) overDefault(leaf values.Leaf, defaults map[string]any) Override 
 		o.Next = j.command("--keep", shown) + ", or --unset"
 	case leaf.Value != image:
 		image = j.detector.Mask(image)
-		o.Why = "your override differs from the chart's default image; to pull that image from your mirror, set the override to " + image
+		o.Why = "your override is not the chart's default image, which your registry mirror serves as " + image
 		o.Next = j.commandWith("--set "+finding.ShellQuote(shown.String()+"="+image)) + ", or --keep to stop following"
 	default:
 		return Override{State: Following}

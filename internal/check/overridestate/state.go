@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/secret"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo/secretvalues"
@@ -197,7 +198,7 @@ func (j *judge) unlessChartIsMissing(o Override) Override {
 func (j *judge) withoutHistory(leaf values.Leaf) Override {
 	o := Override{
 		State: Unknown,
-		Why:   "cannot tell whether your override blocks a platform update, because " + ErrNoHistory.Error(),
+		Why:   "cannot tell whether the platform has changed this value since you overrode it, because " + ErrNoHistory.Error(),
 		Next:  "use a clone with the whole history: " + finding.Command("git fetch --unshallow"),
 	}
 	if j.isListOrTextOverManaged(leaf) {
@@ -222,7 +223,7 @@ func (j *judge) dead(key values.Path) (Override, bool) {
 			newKey := cmp.Or(likelyName(unread, f.Next), "NEW") // The finding's advice may suggest the right spelling.
 			shown := finding.ShellQuote(f.Path + "=" + newKey)
 			return Override{
-				State: Dead, Severity: finding.Warning, Why: "the chart does not read " + f.Path + "; " + f.Next.String(),
+				State: Dead, Severity: finding.Warning, Why: "the chart does not read " + phrase.Named("the key", f.Path) + "; " + f.Next.String(),
 				Next: j.commandWith("--rename "+shown) + ", or --unset",
 			}, true
 		}
@@ -264,7 +265,7 @@ func (j *judge) followed(ctx context.Context, leaf values.Leaf) Override {
 		o.Severity = finding.Warning
 		o.Why = "it no longer follows the platform: it differs from its recorded edits, and " + err.Error()
 	case !same(m.Value, leaf.Value):
-		o.Why = "the platform has changed this value, and that change is not merged into your override yet"
+		o.Why = "the platform has changed this value, but your override does not contain that change yet"
 		o.Next = j.command("--follow", shown) + ", or --keep to stop following"
 	default:
 		return Override{State: Following}

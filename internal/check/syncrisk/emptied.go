@@ -41,7 +41,7 @@ func (s *syncing) newEmptyValues(e Edit) []Note {
 		}
 		leavesToAutoscaler := field.at.String() == "spec.replicas"
 		if !leavesToAutoscaler && slices.ContainsFunc(s.lostValues(), isCause) {
-			note := e.note(RuleEmptied, finding.Warning, "a field becomes empty, because the change removes the key that the template reads for it", "set the key to a value instead of removing it")
+			note := e.note(RuleEmptied, finding.Warning, "this field becomes empty, because the change removes the Helm key that fills it", "set the key to a value instead of removing it")
 			note.At = field.at
 			return []Note{note}
 		}

@@ -29,8 +29,8 @@ func (j Judge) ForbiddenPods(before, after Pods) (dryrun.Problem, bool) {
 	pod, _ := workload.PodOf(after.Workload)
 	return dryrun.Problem{
 		Type: dryrun.Suspect, At: pod.Spec(),
-		Message: "the namespace enforces the " + after.Level.Name + " Pod Security level, which the new pods violate: " + strings.Join(phrase.Strings(gained), ", "),
-		Next:    "change the pod, or the label " + podsecurity.Label + " of the namespace",
+		Message: "the new pods violate the namespace's Pod Security level " + phrase.Quote(after.Level.Name) + ": " + strings.Join(phrase.Strings(gained), ", "),
+		Next:    "correct the pod, or relax the namespace's label " + podsecurity.Label,
 	}, true
 }
 

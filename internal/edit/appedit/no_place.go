@@ -8,6 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/argoapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/treediff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -63,7 +64,7 @@ func (u *unplacedEdit) describe(after App, hidden Hider) *NoPlace {
 		} else if decides.IsLower() {
 			why = "editing that file might also change other apps"
 		}
-		described.Reason = fmt.Sprintf("%s sets %s, and %s", decides, hidden.Path(itempath.Of(u.cause.Key)), why)
+		described.Reason = fmt.Sprintf("%s sets %s, and %s", decides, phrase.Named("the key", hidden.Path(itempath.Of(u.cause.Key))), why)
 	}
 	for _, c := range u.changes {
 		if treediff.IsAbsent(c.Value) {

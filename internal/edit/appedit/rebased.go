@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // shownEffect is the effect that the report of an edit has shown, with what it takes to preview the edit again. Any new
@@ -121,5 +122,5 @@ func dropIfOtherEffect(ctx context.Context, repo *gitrepo.Repo, written move.Wri
 	}
 	written.Status = move.Failed
 	written.Commit = ""
-	return written, fmt.Errorf("%w; nothing was pushed, and your clone is now up to date, so check the new commits and run the command again", cause)
+	return written, finding.WithNext(cause, "nothing was pushed.\nYour clone now has the new commits. Review them, and run the command again")
 }

@@ -162,11 +162,11 @@ func TestSetInParentChart(t *testing.T) {
 		"or changed for all":  {source: forAll, values: onlyNames, words: "image cart-prod shop-prod main=example.test/web:1.10", old: "1.9", new: "1.10"},
 		"or for one and more": {source: forAll, values: onlyNames, file: parentValues, old: "1.9", new: "1.10"},
 
-		"a value for all apps": {source: forAll, values: onlyNames, wantRefusal: parentValues + ":2 sets tag, and editing that file would also change other apps"},
+		"a value for all apps": {source: forAll, values: onlyNames, wantRefusal: parentValues + ":2 sets the key \"tag\", and editing that file would also change other apps"},
 		"an alias": {
 			values: "env: prod\napps:\n- {name: cart, values: &all {tag: '1.9'}}\n- {name: shop, values: *all}\n", wantRefusal: "would also change other apps",
 		},
-		"a list of apps in the defaults": {values: "env: prod\n", files: files{"root/values.yaml": listOfApps}, wantRefusal: "root/values.yaml:9 sets tag, and editing that file might also change other apps"},
+		"a list of apps in the defaults": {values: "env: prod\n", files: files{"root/values.yaml": listOfApps}, wantRefusal: "root/values.yaml:9 sets the key \"tag\", and editing that file might also change other apps"},
 		"a file without the environment": {source: fmt.Sprintf(fromFile, "tags/%s"), files: files{"root/tags/shop": "1.9\n"}, wantRefusal: "might also change other apps"},
 		"a file that another parent reads": {
 			source: fmt.Sprintf(fromFile, "tags/prod/%s"), files: previewtest.Join(staging, files{"root/tags/prod/shop": "1.9\n"}), wantRefusal: "would also change other apps",
@@ -174,7 +174,7 @@ func TestSetInParentChart(t *testing.T) {
 		"a shared file is not overridden": {
 			source: "path: chart\n    helm: {valuesObject: {{ merge (dict) .values (dict \"replicas\" ($.Files.Get \"prod/replicas\" | atoi)) | toJson }} }",
 			files:  files{"root/prod/replicas": "2"}, values: withoutReplicas, words: "replicas shop-prod 3",
-			wantRefusal: "root/prod/replicas:1 sets replicas, and editing that file would also change other apps",
+			wantRefusal: "root/prod/replicas:1 sets the key \"replicas\", and editing that file would also change other apps",
 		},
 		"nor one whose value the template alters": {
 			source: "path: chart\n    helm: {valuesObject: {{ merge (dict) .values (dict \"replicas\" ($.Files.Get \"prod/cart\" | len)) | toJson }} }",
@@ -183,7 +183,7 @@ func TestSetInParentChart(t *testing.T) {
 		"an object of the parent": {
 			files: files{"root/templates/tags.yaml": previewtest.ConfigMap("tags", "'{{ (last .Values.apps).values.tag }}'")}, wantRefusal: "would also change other apps",
 		},
-		"a constant of the template": {source: "path: chart\n    helm: {valuesObject: {tag: v1}}", wantRefusal: parentChart + " sets tag, and no value of the parent chart"},
+		"a constant of the template": {source: "path: chart\n    helm: {valuesObject: {tag: v1}}", wantRefusal: parentChart + " sets the key \"tag\", and no value of the parent chart"},
 		"a template without quotes": {
 			source: "path: chart\n    helm: {values: 'tag: {{ .values.tag }}'}", wantRefusal: "would alter the new value",
 		},

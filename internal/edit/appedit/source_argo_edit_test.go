@@ -140,17 +140,17 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 			helm: twoOwn, files: files{ownFile: "size: a\n", "values/prod.yaml": "size: b\n"}, request: &valuesedit.Request{Unset: keys("size")}, wantNoPlace: "might also change other apps",
 		},
 		"not an Application that nothing applies, in place of a chart that an example reads": {
-			chart: "shop", files: files{"shop/values-example.yaml": "size: a\n"}, wantNoPlace: "shop/values.yaml sets size, and editing that file would also change other apps",
+			chart: "shop", files: files{"shop/values-example.yaml": "size: a\n"}, wantNoPlace: "shop/values.yaml sets the key \"size\", and editing that file would also change other apps",
 		},
 		"nor one that an app applies": {
-			chart: "shop", files: previewtest.Join(applied, files{"shop/values-example.yaml": "size: a\n"}), wantNoPlace: "shop/values.yaml sets size",
+			chart: "shop", files: previewtest.Join(applied, files{"shop/values-example.yaml": "size: a\n"}), wantNoPlace: "shop/values.yaml sets the key \"size\"",
 		},
 		"a file after the shared one": {helm: own, files: files{sharedFile: "size: a\n"}, want: []string{ownFile + " +size: new"}},
 		"no file before the shared one": {
 			helm: "valueFiles: [/" + ownFile + ", /" + sharedFile + "]\n", files: previewtest.Join(applied, files{sharedFile: "size: a\n"}),
 			want: []string{appsFile + " +valuesObject:", appsFile + " +size: new"},
 		},
-		"and no Application that nothing applies": {helm: shared, wantNoPlace: "web/values.yaml sets size"},
+		"and no Application that nothing applies": {helm: shared, wantNoPlace: "web/values.yaml sets the key \"size\""},
 		"a value file before inline values":       {helm: own + "valuesObject: {other: 1}\n", want: []string{ownFile + " +size: new"}},
 		"valuesObject":                            {helm: "valuesObject:\n  other: 1\n", want: []string{appsFile + " +size: new"}},
 		"values":                                  {helm: "values: |\n  # Ours.\n  size: a # Why.\n", want: []string{appsFile + " -size: a # Why.", appsFile + " +size: new # Why."}},
@@ -169,9 +169,9 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 			request: &valuesedit.Request{Remove: keys("sub.limit")}, want: []string{"shop/values.yaml -limit: 1"}, file: "shop/values.yaml",
 		},
 		"but only with --file": {
-			chart: "shop", helm: own, files: wrapper, request: &valuesedit.Request{Remove: keys("sub.limit")}, wantNoPlace: "shop/values.yaml sets sub.limit",
+			chart: "shop", helm: own, files: wrapper, request: &valuesedit.Request{Remove: keys("sub.limit")}, wantNoPlace: "shop/values.yaml sets the key \"sub.limit\"",
 		},
-		"as --unset does":             {chart: "shop", helm: own, files: wrapper, request: &valuesedit.Request{Unset: keys("sub.limit")}, wantNoPlace: "shop/values.yaml sets sub.limit"},
+		"as --unset does":             {chart: "shop", helm: own, files: wrapper, request: &valuesedit.Request{Unset: keys("sub.limit")}, wantNoPlace: "shop/values.yaml sets the key \"sub.limit\""},
 		"an optional file is created": {helm: optional + "[/values/shop-new.yaml]\n", want: []string{"values/shop-new.yaml +size: new"}},
 		"but not one for secrets":     {helm: optional + "[/" + ownFile + ", /values/secrets.yaml]\n", want: []string{ownFile + " +size: new"}},
 		"nor one that another app names": {
@@ -201,7 +201,7 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 			helm: parameter, request: &valuesedit.Request{Set: []values.Assignment{{Name: "size", Value: "true", String: true}}},
 			want: []string{appsFile + " -value: big # Raised.", appsFile + ` +value: "true" # Raised.`, appsFile + " +forceString: true"},
 		},
-		"a parameter takes no list": {helm: own + parameter, request: new(setting("size={a}")), wantNoPlace: "helm.parameters in apps.yaml sets size"},
+		"a parameter takes no list": {helm: own + parameter, request: new(setting("size={a}")), wantNoPlace: "helm.parameters in apps.yaml sets the key \"size\""},
 
 		"not an encrypted file": {
 			helm: twoOwn, files: files{"values/shop-last.yaml": encrypted}, want: []string{ownFile + " +size: new"},
@@ -217,7 +217,7 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 		},
 		"not an override file": {
 			chart: "shop", files: files{"shop/.argocd-source.yaml": "helm: {parameters: [{name: size, value: a}]}\n"},
-			wantNoPlace: "helm.parameters in shop/.argocd-source.yaml sets size",
+			wantNoPlace: "helm.parameters in shop/.argocd-source.yaml sets the key \"size\"",
 		},
 
 		"not a chart that a broken Application names": {
@@ -243,8 +243,8 @@ func TestWhichLayerTakesAnEdit(t *testing.T) {
 
 		"--file names a shared file":        {helm: own, file: sharedFile, want: []string{sharedFile + " +size: new"}},
 		"--file names a missing file":       {helm: "valueFiles: [/values/shop-new.yaml]\n", file: "values/shop-new.yaml", want: []string{"values/shop-new.yaml +size: new"}},
-		"--file is hidden by a later layer": {helm: own, file: sharedFile, files: files{ownFile: "size: a\n"}, wantNoPlace: ownFile + " sets size"},
-		"--file is never an encrypted file": {helm: twoOwn, file: "values/shop-last.yaml", files: files{"values/shop-last.yaml": encrypted}, wantNoPlace: "web/values.yaml sets size"},
+		"--file is hidden by a later layer": {helm: own, file: sharedFile, files: files{ownFile: "size: a\n"}, wantNoPlace: ownFile + " sets the key \"size\""},
+		"--file is never an encrypted file": {helm: twoOwn, file: "values/shop-last.yaml", files: files{"values/shop-last.yaml": encrypted}, wantNoPlace: "web/values.yaml sets the key \"size\""},
 		"--file is a file of the app":       {helm: shared, file: ownFile, wantError: "is not a value file of shop"},
 
 		"a list is copied": {

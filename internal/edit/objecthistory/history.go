@@ -143,7 +143,7 @@ func (h *History) findLast(ctx context.Context, request Request, head *version, 
 	}
 	why, err := last.whyNotLast(ctx, request, w, newest[1:])
 	if err != nil || why != "" {
-		h.UndoNote = "The last change cannot be reverted, because " + why + "."
+		h.UndoNote = "No undo is suggested for the last change, because " + why + "."
 		return err
 	}
 	h.Last = newUndo(ctx, request, last.step, []transition{last})

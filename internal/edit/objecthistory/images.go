@@ -58,7 +58,7 @@ func (i *Images) CheckNotRepeated(ctx context.Context, repo *gitrepo.Repo, typed
 	if unpushed, err := repo.Outgoing(ctx); err != nil || len(unpushed) == 0 {
 		return err
 	}
-	const format = "you have already committed a rollback (%.10s), so %s now refers to another commit. " +
-		"To roll back further, specify a commit ID. To push the rollback, run %s"
+	const format = "your unpushed rollback (commit %.10s) has moved HEAD, so %s no longer means the same commit.\n" +
+		"To roll back further, specify a commit ID.\nTo push the rollback, run %s"
 	return finding.Errorf(format, last.ID, typed, finding.Command("git push"))
 }

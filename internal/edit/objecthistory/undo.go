@@ -97,7 +97,7 @@ func (s Selection) find(ctx context.Context, request Request) (*Undo, error) {
 }
 
 func errShallow(oldest gitlog.Commit) error {
-	return finding.Errorf("this shallow clone starts at commit %.10s; run %s", oldest.ID, finding.Command("git fetch --unshallow"))
+	return finding.Errorf("this shallow clone lacks the history before commit %.10s; run %s", oldest.ID, finding.Command("git fetch --unshallow"))
 }
 
 func newUndo(ctx context.Context, request Request, step gitlog.Commit, changed []transition) *Undo {
@@ -305,7 +305,7 @@ func (u *Undo) checkIsLast(ctx context.Context) error {
 			return err
 		}
 		if why != "" {
-			const format = "undo does not revert commit %.10s of %s automatically, because %s; choose a commit with --commit (%s lists them)"
+			const format = "cannot revert commit %.10s of the app %q automatically, because %s.\nChoose a commit with --commit. To list the commits, run %s"
 			return NotLastError{finding.Errorf(format, u.Step.ID, a.App, why, finding.Command("kubectl apl history"))}
 		}
 	}

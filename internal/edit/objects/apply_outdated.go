@@ -120,7 +120,7 @@ func warningsAbout(wanted []wantedObject, app string) (warnings []finding.Findin
 		case ofOtherApp:
 			warning.Message = fmt.Sprintf("the file has %s as rendered for %s, not for %s", objects, finding.OneLine(same[0].savedApp), app)
 		case changedInGit:
-			warning.Message = fmt.Sprintf("%s changed in git after you rendered this file, so applying it can revert those changes", objects)
+			warning.Message = fmt.Sprintf("git has newer changes to %s than this file, so applying the file can revert them", objects)
 		case removedInGit:
 			warning.Message = fmt.Sprintf("the app no longer has the version of %s that was rendered, so applying the file can restore something that was removed from git", objects)
 		default:

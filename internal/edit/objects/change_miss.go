@@ -37,7 +37,7 @@ func (a *appChange) describeMiss(w wantedObject, miss keysearch.Miss) appedit.Mi
 	case miss.Key != nil && miss.Err != nil:
 		missed.Reason = a.shownPath(miss.Key) + " controls this field, but " + miss.Err.Error()
 	case miss.Key != nil:
-		missed.Reason = "the chart builds this field from " + a.shownPath(miss.Key) + ", but changing that key does not give the result that you asked for"
+		missed.Reason = "the chart builds this field from " + a.shownPath(miss.Key) + ", but setting only that key does not produce the requested value"
 	case miss.Stopped:
 		missed.Reason = fmt.Sprintf("the search stopped after %d renders; change fewer fields at once", keysearch.MaxRenders)
 	case miss.Place.IsConstant:

@@ -140,7 +140,7 @@ func (a *appChange) editedTemplate(ctx context.Context, text []byte) (templateTr
 func (a *appChange) withImage(ctx context.Context, current templateTrial, w wantedObject, c treediff.Change) (_ templateTrial, reason string) {
 	switch file := a.templateOf(w.Object.ID, c.Path); {
 	case file == "":
-		return current, "in a template, --file can only replace a hard-coded image; run the command without --file"
+		return current, "this image is not hard-coded in the template that you passed with --file; run the command without --file"
 	case file != a.repo.File:
 		return current, file + " sets this image, so pass that file to --file"
 	}

@@ -65,7 +65,7 @@ func (f *finder) notFound(text string, known []Target) error {
 		return err
 	}
 	if f.repo.IsNarrowed { // Another app may well have the object.
-		wanted += " among the apps that --app selects"
+		wanted += " (--app limits the search)"
 	}
 	hint := cmp.Or(finding.Prose(f.repo.Similar(text)), "; print the objects of an app with "+finding.Command("kubectl apl render APP"))
 	if similar != "" {

@@ -169,7 +169,7 @@ func (f *finder) warnOfFailures(found Target) {
 		return u.err != nil && u.cause != lacksApplication && !isSearchedByOthers
 	})
 	if len(failed) > 0 {
-		const format = "%s could not be searched, and may have an object of the same name; name your app with --app (skipped %v)"
-		f.repo.Deps.Warn(format, finding.Count(len(failed), "app"), failed[0].err)
+		const format = "%s could not be searched, and may also have a %s; to choose an app, pass --app. Skipped %v"
+		f.repo.Deps.Warn(format, finding.Count(len(failed), "app"), found.Name(), failed[0].err)
 	}
 }

@@ -88,7 +88,7 @@ func (r UndoRequest) evaluate(ctx context.Context, repo appedit.Repo) (e evaluat
 			e.missed = append(e.missed, a.missed(conflict.ID, conflict.Path, "the undo would overwrite a change of a later commit"))
 		}
 		for _, id := range a.Added {
-			e.missed = append(e.missed, a.missed(id, nil, "reverting would remove this object from other apps too, because its file is shared"))
+			e.missed = append(e.missed, a.missed(id, nil, "the undo would also remove this object from other apps, which use the same file"))
 		}
 		for _, id := range a.Removed {
 			e.missed = append(e.missed, a.missed(id, nil, "the commit removes this object in a file that other apps read too"))

@@ -65,7 +65,7 @@ func (e editor) checkUnfinished(ctx context.Context) error {
 	if err != nil || why == "" {
 		return err
 	}
-	const format = "your earlier undo (commit %.10s) was not pushed, because %s; cancel it with %s, or push it anyway with %s"
+	const format = "your earlier undo (commit %.10s) was not pushed, because %s.\nTo cancel the undo, run %s\nTo push it anyway, run %s"
 	back := finding.Git(e.dir, "revert", fmt.Sprintf("%.10s", e.DoneBy))
 	return objecthistory.NotLastError{Cause: finding.Errorf(format, e.DoneBy, why, back, e.Retry.With("--push"))}
 }

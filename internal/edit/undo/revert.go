@@ -52,7 +52,7 @@ func (e editor) editObjects(ctx context.Context) error {
 		return err
 	}
 	if len(undo.LeftOut) > 0 {
-		e.caution("The undo leaves out " + phrase.List(undo.LeftOut, few) + ".")
+		e.caution("That commit did not change the " + phrase.AllNamed("app", undo.LeftOut, few) + ".")
 	}
 	if err := e.revertFiles(ctx, chosen); err != nil {
 		return err

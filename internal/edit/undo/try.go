@@ -34,9 +34,9 @@ func Try(ctx context.Context, clone *gitlog.Repo, last *objecthistory.Undo, opti
 	case d.Answer == decision.Refuse && decision.ClassOf(d.Causes[0]) == rules.Unchecked:
 		return WayBack{Command: result.Retry, Note: "This command only previews the undo, because " + d.Causes[0].Message + "."}
 	case result.Refused(), d.Answer == decision.Refuse:
-		return WayBack{Note: "The newest change cannot be reverted automatically. The undo command explains why."}
+		return WayBack{Note: "The newest change cannot be reverted automatically. To see why, run the undo command."}
 	case d.Answer == decision.Ask:
-		return WayBack{Command: result.Retry, Note: "This command only previews the undo. Writing the undo needs your confirmation, because " + d.Causes[0].Message + "."}
+		return WayBack{Command: result.Retry, Note: "That command only previews the undo. Writing it needs your confirmation, because " + d.Causes[0].Message + "."}
 	}
 	return WayBack{Command: result.Retry.With("--write"), Note: result.Caution, Writes: true}
 }

@@ -135,7 +135,7 @@ func (c change) describe(request appedit.EditRequest) *Result {
 	r.Request.Reason, r.Request.Mark = messageOf(request.Reason, commit.Subject, mark)
 	r.Preface = fmt.Sprintf(`This reverts commit %.10s by %s, "%s".`, commit.ID, commit.Author, commit.Subject)
 	if undone := c.bringsBack(); undone != "" {
-		r.Caution = "That commit was an undo, so this restores the change of commit " + undone + "."
+		r.Caution = "This brings back the change of commit " + undone + ", which had been undone."
 	}
 	if c.objects != nil {
 		const format = "Nothing to do: the fields that %.10s has changed in %s already have their earlier values."

@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/model/kubefields"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 )
 
 // coreGroup stands for the API group without a name. Several implementations of the Gateway API accept this word for it too.
@@ -28,9 +29,9 @@ func (t Target) usualGroup() string { return usualGroups()[t.Kind] }
 // GroupAdvice says which API group a reference to the target has to name.
 func (t Target) GroupAdvice() string {
 	if t.usualGroup() == coreGroup {
-		return `set the group of the reference to ""`
+		return `change the group to ""`
 	}
-	return "set the group of the reference to " + t.usualGroup()
+	return "change the group to " + phrase.Quote(t.usualGroup())
 }
 
 // MayNameOtherKind reports whether the group of a reference can be that of another project's kind with the same name, such as the

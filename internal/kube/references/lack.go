@@ -59,7 +59,7 @@ func (r Reference) Lack(alike []Offer) string {
 		cause, _ := r.Denial()
 		return cause
 	case r.HasWrongGroup(alike):
-		return "the reference looks for the " + r.String() + " in the wrong API group, " + r.OtherGroup
+		return "the reference to the " + r.String() + " has the wrong API group (" + r.OtherGroup + ")"
 	case r.Kind == Pod && hasObject:
 		return "the selected pods have no " + partWords(r.Part)
 	case r.Kind == Pod:

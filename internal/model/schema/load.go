@@ -30,7 +30,7 @@ func NewCache(documents fs.FS) *Cache { return &Cache{documents: documents} }
 // load is jsonschema's loader for referenced documents. A URN resolves to a schema that allows anything, as in Helm.
 func (s *Schema) load(ref string) (io.ReadCloser, error) {
 	e := &Error{Name: s.name, Err: ErrReference, Next: "ask the chart's maintainers to inline the reference",
-		Message: fmt.Sprintf("the schema refers to %q, which is never downloaded", shorten(ref))}
+		Message: fmt.Sprintf("the schema refers to %q, and remote schemas are not downloaded", shorten(ref))}
 	u, err := url.Parse(ref)
 	switch {
 	case err == nil && u.Scheme == "urn":

@@ -34,7 +34,7 @@ type Rule struct {
 }
 
 // NameRule adds the detector's rule to the message of a finding that has a more general rule, such as values-secret.
-func NameRule(message, rule string) string { return message + ", found by the rule " + rule }
+func NameRule(message, rule string) string { return message + " (detector: " + rule + ")" }
 
 // Rules returns all rules, most specific first. The gitleaks rules share the single entry RuleGitleaks.
 func Rules() []Rule {
@@ -45,12 +45,12 @@ func Rules() []Rule {
 		{RuleURLPassword, "password or token in a URL"},
 		{RuleAuthorization, "credentials in an Authorization header"},
 		{RulePasswordHash, "password hash"},
-		{RuleNamedKey, "plaintext value under a secret-like key"},
+		{RuleNamedKey, "this key is named like a secret, and has a plaintext value"},
 		{RuleNamedEnv, "plaintext value in a secret-like name/value entry"},
 		{RuleArgument, "plaintext value in a secret-like command-line argument"},
 		{RuleJavaProperty, "plaintext value in a secret-like Java system property"},
-		{RuleAssignment, "plaintext value assigned to a secret-like name"},
-		{RuleRendered, "probable password in plaintext (the chart puts it into a Secret)"},
+		{RuleAssignment, "this text seems to contain a secret in plaintext"},
+		{RuleRendered, "this value seems to be a plaintext password, because the chart puts it into a Secret"},
 		{RuleUnscanned, "cannot scan for secrets: too large, too deep or too many aliases"},
 		{RuleGitleaks, "secret matched by a gitleaks rule"},
 	}

@@ -76,7 +76,7 @@ func (f *Fleet) clusterOf(e *Environment) string {
 func (f *Fleet) gitopsValues(ctx context.Context, r Renderer, e *Environment) ([]valueFile, error) {
 	cluster, url := f.clusterOf(e), e.gitopsRepo()
 	if cluster == "" {
-		return nil, errors.New("the cluster's name is unknown; pass the tenants repository with --tenants, or set clusterName in " + f.Defaults)
+		return nil, errors.New("the cluster's name is unknown; set clusterName in " + f.Defaults + ", or check that the repository in --tenants names the cluster")
 	}
 	dir, shown, cached := filepath.Join(f.Apps, repoName(url)), "", false
 	if !f.hasClone(repoName(url)) {

@@ -84,7 +84,7 @@ func (f *Fleet) checkIdentity(app string, own node) {
 	for _, key := range []string{"appName", "appRepoUrl"} {
 		if own.child(key).text() == "" && (!has || other.child(key).text() == "") {
 			own.warn("platformIdentity."+key+" is missing, and the chart \"ground\" fails without it",
-				finding.Prose("set it in tenants/"+app+"/identity.yaml or in "+AppFile))
+				finding.Prose("set "+key+" in tenants/"+app+"/identity.yaml or in "+AppFile))
 			return
 		}
 	}

@@ -107,7 +107,7 @@ func (f *Fleet) warnIfNotDeployed(name string) {
 		return
 	}
 	at := node{file: &file{fleet: f, doc: &values.Document{Name: name}}}
-	at.warn("this file is not deployed, because it is in a subfolder or a symlinked folder",
+	at.warn("this file is not deployed, because its folder is nested too deeply or is a symbolic link",
 		"move the file to tenants/APP/ENV/identity.yaml, or move it out of tenants/ so that no other ApplicationSet deploys it")
 }
 

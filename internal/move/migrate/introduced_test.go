@@ -102,7 +102,7 @@ func TestIntroduced(t *testing.T) {
 			options: migrate.Options{AcceptAll: true},
 			action:  migrate.Migrate,
 			rules:   []string{"warning introduced-effects"},
-			said:    "of https://charts.example.test at 2.0.0 is not in the local cache",
+			said:    "of https://charts.example.test) is not downloaded yet",
 		},
 		"HelmRepositoryExact": {
 			reason:  "a chart that cannot be had cannot be pinned to",

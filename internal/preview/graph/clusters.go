@@ -136,7 +136,7 @@ func (n *Node) readClusters() ([]argocd.Cluster, error) {
 	seen := map[string]bool{}
 	for _, c := range n.Clusters[n.Side] {
 		if seen[c.Name] { // They are usually meant for different installations of Argo CD.
-			return nil, ClustersError(fmt.Sprintf("several cluster Secrets have the same cluster name, %q", c.Name))
+			return nil, ClustersError(fmt.Sprintf("several cluster Secrets in git define the cluster %q, and it is unknown which one Argo CD uses", c.Name))
 		}
 		seen[c.Name] = true
 	}

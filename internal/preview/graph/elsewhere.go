@@ -49,7 +49,7 @@ func (n *Node) otherURLOf(isHere func(name string) bool) error {
 			if s.Resembles(place.URL) || len(s.Graph.readHere()) == 0 || isUnreadOverlay {
 				url := argocd.RedactURL(place.URL)
 				next := finding.Advicef("pass --repo-map %s=DIR, where DIR is your clone of that repository", url)
-				return finding.WithNext(render.Unsupported("the app deploys from %s, which is not a remote of this clone but may be the same repository", url), next)
+				return finding.WithNext(render.Unsupported("the app deploys from %s, which is not a remote of this clone", url), next)
 			}
 		}
 	}

@@ -119,7 +119,7 @@ func (x *index) missingNamespace(ctx context.Context, p *graph.Pair, o manifest.
 	if meant != "" || isSwapped {
 		severity = finding.Warning
 	}
-	message := nameOf(o.ID) + " needs the namespace " + phrase.Quote(namespace) + ", which no app creates, so the sync fails unless it already exists"
+	message := nameOf(o.ID) + " needs the namespace " + phrase.Quote(namespace) + ", which no app creates. The sync fails unless that namespace already exists"
 	return newNote(p, RuleUnknownNamespace, severity, message, finding.Prose(next)).about(o)
 }
 
@@ -147,7 +147,7 @@ func (x *index) refusedNamespace(ctx context.Context, p *graph.Pair) (problems [
 		if len(invalid.At) > 1 && !invalid.At.HasPrefix(metadataField("name")) {
 			at = append(values.PathOf("spec", "syncPolicy", "managedNamespaceMetadata"), invalid.At[1:]...)
 		}
-		risk := newRisk(syncrisk.Refused, at, "the Namespace that Argo CD creates would be invalid: "+invalid.Message, invalid.Next, p.AwaitedSync())
+		risk := newRisk(syncrisk.Refused, at, "Argo CD cannot create the Namespace with this value ("+invalid.Message+")", invalid.Next, p.AwaitedSync())
 		problems = append(problems, Problem{Pair: p, Risk: risk, Blocks: "once its Namespace is valid"})
 	}
 	return problems

@@ -23,7 +23,7 @@ func (x *index) movedSeals(ctx context.Context, p *graph.Pair) (problems []Probl
 		}
 		origins := x.sealsWith(ctx, p, seal.Ciphertexts)
 		if len(origins) > 0 && !slices.Contains(origins, seal.For) {
-			message := nameOf(e.ID) + " cannot be decrypted, because its data was sealed for " + origins[0] + ", and not for " + seal.For
+			message := nameOf(e.ID) + " cannot be decrypted. Its manifest is for " + seal.For + ", but its data was sealed for " + origins[0]
 			problems = append(problems, newNote(p, dryrun.RuleSuspect, finding.Warning, message, "seal it again with kubeseal").about(e.After))
 		}
 	}

@@ -166,7 +166,7 @@ func (x *index) sharedWith(ctx context.Context, p, other *graph.Pair, e syncrisk
 	case after == nil:
 		return nil
 	}
-	message := nameOf(o.ID) + ": the app " + phrase.Quote(other.Name()) + " also applies this object"
+	message := nameOf(o.ID) + " is also applied by the app " + phrase.Quote(other.Name())
 	const next = "manage it in only one app, because either app can overwrite or prune it"
 	if syncrules.PolicyOf(other.After.App).FailsOnShared {
 		return []Problem{newNote(p, RuleShared, finding.Warning, message+", and its syncs will fail on "+syncrules.FailOnSharedOption, next).about(o)}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/check/syncrisk"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -20,7 +21,7 @@ func (x *index) neededSignature(ctx context.Context, p *graph.Pair) []Problem {
 	for _, in := range p.After.Inputs {
 		isLenient := func(d definedProject) bool { return !d.DemandsSignature(in.RepoURL) }
 		if len(in.Reads.Paths) > 0 && definitions != nil && !slices.ContainsFunc(definitions, isLenient) {
-			message := "the AppProject " + name + " requires signed commits, so an unsigned commit blocks the sync of all its apps on this branch"
+			message := phrase.Named("the AppProject", name) + " requires signed commits. An unsigned commit on this branch stops all its apps from syncing"
 			return []Problem{newNote(p, syncrisk.RuleUnsigned, finding.Info, message, "sign with one of the project's keys: git config commit.gpgSign true")}
 		}
 	}

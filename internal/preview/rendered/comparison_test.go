@@ -184,7 +184,7 @@ func TestCompareDoubts(t *testing.T) {
 			join(owned, files{"web/map.yaml": configMap("web", "1")}), files{"web/map.yaml": removed}, outcome{After: missing},
 		},
 		"an app that a known app passes over does not fail": {
-			passedOver, files{"web/map.yaml": removed}, outcome{After: "not compared: the app is possibly not in use, and cannot be rendered"},
+			passedOver, files{"web/map.yaml": removed}, outcome{After: "not compared: the app may be unused, and cannot be rendered"},
 		},
 		"a set that selects none of the assumed clusters": {
 			nil, files{"set.yaml": clusterSet("web", "{selector: {matchLabels: {env: prod}}}", "web-app", "web")},

@@ -44,7 +44,7 @@ func (c *Comparison) doubtBrokenGuess() {
 // doubtPassedOver leaves out an app that fails, if a known app passes over its Application. Most likely nothing deploys it.
 func (c *Comparison) doubtPassedOver() {
 	if failed := c.After.Failed; failed != nil && !graph.IsSkipped(failed) && c.Pair.IsPassedOver() {
-		c.After.Failed = fmt.Errorf("%w: %w", render.Unsupported("the app is possibly not in use, and cannot be rendered"), failed)
+		c.After.Failed = fmt.Errorf("%w: %w", render.Unsupported("the app may be unused, and cannot be rendered"), failed)
 	}
 }
 

@@ -50,9 +50,9 @@ func IgnoreAdvice(apps ...string) string {
 	const few = 8
 	switch {
 	case len(apps) > 1:
-		return "if nothing deploys " + phrase.List(apps, few) + ", add them to preview.ignore in .apl.yaml"
+		return "if nothing deploys " + phrase.Names(apps, few) + ", add them to preview.ignore in .apl.yaml"
 	case apps[0] == ".":
-		return "if nothing deploys the top folder, add its files to preview.ignore in .apl.yaml, as in /kustomization.yaml"
+		return "if nothing deploys the top folder, add its files, such as /kustomization.yaml, to preview.ignore in .apl.yaml"
 	}
-	return "if nothing deploys " + apps[0] + ", add it to preview.ignore in .apl.yaml"
+	return "if nothing deploys " + phrase.Quote(apps[0]) + ", add it to preview.ignore in .apl.yaml"
 }

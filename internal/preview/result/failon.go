@@ -2,6 +2,7 @@ package result
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -40,13 +41,16 @@ func FailOnValues() []string {
 // that would let every change pass.
 func ParseFailOn(values []string) (FailOn, error) {
 	known := FailOnValues()
-	choices := "use " + strings.Join(known, ", ")
+	choices := "use one or more of " + strings.Join(known, ", ")
 	if len(values) == 0 {
 		return nil, fmt.Errorf("--fail-on is empty; %s", choices)
 	}
 	var failOn FailOn
 	for _, value := range values {
 		value = strings.TrimSpace(value)
+		if value == "" {
+			return nil, errors.New("--fail-on has an empty item; remove the extra comma")
+		}
 		if _, isRule := rules.Lookup(value); !isRule && !slices.Contains(known, value) {
 			return nil, fmt.Errorf("--fail-on %q is unknown%s", value, cmp.Or(phrase.Suggest(value, known), "; "+choices))
 		}

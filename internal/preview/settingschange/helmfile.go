@@ -128,8 +128,8 @@ func (r *round) run(ctx context.Context, core Core, envFiles map[string][]byte, 
 	case release.LacksAPIServer(err) && !core.APIServer().IsKnown():
 		return refusal(release.NeedsAPIServer + "; save them with kubectl apl record DIR, and pass -f DIR")
 	case errors.Is(err, release.ErrHelmfile), errors.Is(err, release.ErrRegistry):
-		return refusal(fmt.Sprintf("helmfile fails for %s with the platform's version %s (%s); to see its output, run kubectl apl reconcile --helmfile DIR --dry-run",
-			name, r.version, lastOutput(err)))
+		return refusal(fmt.Sprintf("helmfile fails on the settings of %s (%s), with apl-core %s; to see its output, run kubectl apl reconcile --helmfile DIR --dry-run",
+			name, lastOutput(err), r.version))
 	case err != nil:
 		return err
 	}

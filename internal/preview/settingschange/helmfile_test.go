@@ -107,8 +107,8 @@ func TestFollowedEditsAreMadeAgain(t *testing.T) {
 
 func TestPendingMigrationsAreNotCompared(t *testing.T) {
 	result := follow(t, platform(t), files{layout.SettingsFile: spec("version: v2")}, &smallCore{})
-	want := []settingschange.File{{Path: layout.VersionsFile, Reason: "the upgrade also migrates the settings, which the preview does not show. " +
-		"In version v2, values-changes.yaml has migration 8 (customFunctions: moveClaims; relocations: apps.harbor.memory)"}}
+	want := []settingschange.File{{Path: layout.VersionsFile, Reason: "the upgrade to v2 also migrates the settings, and the preview does not show the effect. " +
+		"See migration 8 (customFunctions: moveClaims; relocations: apps.harbor.memory) in the values-changes.yaml of apl-core"}}
 	if diff := cmp.Diff(want, result.NotCompared); diff != "" {
 		t.Error(diff)
 	}
@@ -139,7 +139,7 @@ func TestGitSettingsComeFromTheBase(t *testing.T) {
 func TestFailureOfHelmfileKeepsTheDeletions(t *testing.T) {
 	core := &smallCore{err: fmt.Errorf("%w: exit status 1; output:\n  in harbor.gotmpl\ncheck it", release.ErrHelmfile)}
 	result := follow(t, platform(t), files{harborSettings: spec("enabled: false")}, core)
-	want := []settingschange.File{{Path: harborSettings, Reason: "helmfile fails for the base with the platform's version v1 (in harbor.gotmpl); " +
+	want := []settingschange.File{{Path: harborSettings, Reason: "helmfile fails on the settings of the base (in harbor.gotmpl), with apl-core v1; " +
 		"to see its output, run kubectl apl reconcile --helmfile DIR --dry-run"}}
 	if diff := cmp.Diff(want, result.NotCompared); diff != "" {
 		t.Error(diff)
@@ -203,7 +203,7 @@ func TestSetting(t *testing.T) {
 func TestScreen(t *testing.T) {
 	const certificate = `"-----BEGIN CERTIFICATE-----\nMIIB+w==\n-----END CERTIFICATE-----\n"`
 	for name, tt := range map[string]struct{ file, text, problem string }{
-		"a line break can add a key to the helmfile": {harborSettings, spec(`enabled: "true\n    hooks: []"`), "harbor.yaml:3, because the text has a line break"},
+		"a line break can add a key to the helmfile": {harborSettings, spec(`enabled: "true\n    hooks: []"`), "harbor.yaml:3, the text has a line break"},
 		"so can one in a key":                        {harborSettings, spec(`"a\u2028b": c`), "line break"},
 		"or in a list":                               {harborSettings, spec(`a: [{b: "c\rd"}]`), "line break"},
 		"or in binary form":                          {harborSettings, spec(`a: !!binary YQpi`), "line break"},

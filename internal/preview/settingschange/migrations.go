@@ -33,8 +33,8 @@ func (r *Result) checkMigrations(before, after *round) {
 	case err != nil:
 		text = fmt.Sprintf("apl-operator's migrations of the settings are not applied, and %s of %s cannot be read", migrationsFile, after.version)
 	case len(pending) > 0:
-		text = fmt.Sprintf("the upgrade also migrates the settings, which the preview does not show. In version %s, %s has %s",
-			after.version, migrationsFile, phrase.List(pending, stepsInReason))
+		text = fmt.Sprintf("the upgrade to %s also migrates the settings, and the preview does not show the effect. See %s in the %s of apl-core",
+			after.version, phrase.List(pending, stepsInReason), migrationsFile)
 	default:
 		return
 	}

@@ -80,7 +80,7 @@ type refusal string
 
 func (r refusal) Error() string { return string(r) }
 
-const needsHelmfile = "the values that apl-operator computes from the edit are unknown; pass --helmfile with a clone of apl-core"
+const needsHelmfile = "apl-operator generates Helm values from this file; to preview them, pass --helmfile with a clone of apl-core"
 
 // Follow returns what the operator does with a change. core is nil without --helmfile. An error means that this machine
 // lacks something, such as helmfile or a tag.

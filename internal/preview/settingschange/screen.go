@@ -54,7 +54,7 @@ func screen(base, work *side) error {
 }
 
 func notRun(place, problem string) error {
-	return refusal("for safety, helmfile was not run on the change at " + place + ", because " + problem)
+	return refusal("for safety, helmfile was not run. At " + place + ", " + problem)
 }
 
 // hasPlainName reports whether the path of a new file gives only plain keys. A team's folder can also be a link.
@@ -112,7 +112,7 @@ func screenText(text string, isRaw bool) string {
 	case pemBlocks.MatchString(text):
 		return ""
 	case strings.Contains(text, "ref+"):
-		return "the text has a ref+ reference, which helmfile would resolve"
+		return "the value has a secret reference (ref+), which helmfile would fetch"
 	case isRaw:
 		return ""
 	case strings.ContainsFunc(text, func(r rune) bool { return !unicode.IsGraphic(r) }):

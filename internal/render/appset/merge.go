@@ -101,7 +101,7 @@ func (g *generation) keyed(gen *mergeGenerator, i, depth int) (list []object, po
 		key := phrase.JSON(keys)
 		if _, twice := positions[key]; twice {
 			cause := fmt.Errorf("merge.generators[%d] has two results with the same mergeKeys", i)
-			return nil, nil, finding.WithNext(cause, "choose keys that are unique, and do not use nested keys with goTemplate")
+			return nil, nil, finding.WithNext(cause, "choose mergeKeys that identify each result. If goTemplate is true, mergeKeys cannot be nested")
 		}
 		positions[key] = at
 	}

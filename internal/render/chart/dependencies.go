@@ -15,6 +15,7 @@ import (
 	"helm.sh/helm/v3/pkg/ignore"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
+	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -31,7 +32,7 @@ func (c *Chart) Incomplete() error {
 		return nil
 	}
 	why := cmp.Or(c.missing, errors.New("the dependencies were not fetched"))
-	return &IncompleteError{Missing: "charts/ is missing " + strings.Join(group.Once(names), ", "), Cause: why}
+	return &IncompleteError{Missing: "the charts/ folder lacks the " + phrase.AllNamed("chart", group.Once(names), len(names)), Cause: why}
 }
 
 // IncompleteError says which dependencies a chart lacks, and why they could not be fetched.

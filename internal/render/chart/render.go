@@ -167,7 +167,7 @@ func redactTemplateError(c *chart.Chart, err error) error {
 		if own := ownWords(c, message); own != "" {
 			return fmt.Errorf("%w at %s with the message %q", ErrRender, where, own)
 		}
-		why = ", where the template rejects the values"
+		why = ", because the template rejects a value"
 	case strings.Contains(text, "parse error"):
 		why = ", because of a parse error"
 	}

@@ -54,7 +54,7 @@ func TestRenderIsHelm4(t *testing.T) {
 func TestHelm4ErrorsHaveAPlaceAndNoValue(t *testing.T) {
 	for template, want := range map[string]string{
 		"{{ .Values.a.b }}":      "at web/templates/t.yaml:1:10, because a value is missing",
-		"{{ fail .Values.key }}": "at web/templates/t.yaml:1:3, where the template rejects the values",
+		"{{ fail .Values.key }}": "at web/templates/t.yaml:1:3, because the template rejects a value",
 		`{{ fail (printf "the key %s is not allowed here.\nSet \"other\" instead" .Values.key) }}`: `with the message "... is not allowed here. Set \"other\" instead"`,
 		"{{ semver .Values.key }}":   `at web/templates/t.yaml:1:3, in a call of the function "semver"`,
 		"{{ include .Values.key .}}": " at web/templates/t.yaml:1:3;",

@@ -16,7 +16,7 @@ import (
 // Errors of Locate, in addition to ErrNotFound. After any of them, callers must not report the chart as checked.
 var (
 	// ErrOffline means that the Store is offline and the chart is not cached.
-	ErrOffline = errors.New("not in the local cache")
+	ErrOffline = errors.New("not downloaded yet")
 	// ErrUnreachable means that the repository or registry could not be reached, or denied access.
 	ErrUnreachable = errors.New("unreachable")
 	// ErrUnfit means that the chart is invalid, is too large, or has paths that lead outside its folder.
@@ -37,21 +37,32 @@ type Source struct {
 // String describes the source without credentials.
 func (s Source) String() string {
 	location := redacted(s.RepoURL) + " at " + cmp.Or(s.Revision, "HEAD")
-	name := cmp.Or(s.Chart, s.Path)
-	if name == "" || name == "." {
+	if s.name() == "" {
 		return location
 	}
-	return phrase.Named("chart", name) + " of " + location
+	return phrase.Named("chart", s.name()) + " of " + location
+}
+
+// name returns the chart's name or folder, or "" for the top of a repository.
+func (s Source) name() string {
+	if name := cmp.Or(s.Chart, s.Path); name != "." {
+		return name
+	}
+	return ""
 }
 
 // explain returns an error of Locate with the source as its subject.
 func (s Source) explain(err error) error {
 	_, hasOnlyCause := errors.AsType[notFoundError](err)
+	subject := phrase.Named("revision", cmp.Or(s.Revision, "HEAD")) + " of " + redacted(s.RepoURL)
+	if name := s.name(); name != "" {
+		subject = phrase.Named("the chart", name) + " (" + subject + ")"
+	}
 	switch {
 	case errors.Is(err, ErrOffline):
-		return fmt.Errorf("%s is %w", s, err)
+		return fmt.Errorf("%s is %w", subject, err)
 	case hasOnlyCause:
-		return fmt.Errorf("%s was not found: %w", s, err)
+		return fmt.Errorf("%s was not found: %w", subject, err)
 	}
 	return fmt.Errorf("%s: %w", s, err)
 }

@@ -116,7 +116,7 @@ func (s *Store) Locate(ctx context.Context, source Source) (found *Located, err 
 		found, err = s.fetch(ctx, reference{Source: source, trust: s.trust})
 	}
 	if err != nil && source.misnamed() {
-		err = fmt.Errorf("%w; the repoURL is probably wrong, because Argo CD ignores the chart field for an oci:// URL (remove oci://, or append /%s)", err, source.Chart)
+		err = fmt.Errorf("%w. The repoURL is probably wrong, because Argo CD ignores the chart field for an oci:// URL; remove oci:// from the URL, or append /%s to it", err, source.Chart)
 	}
 	return s.withDependencies(ctx, found, err)
 }

@@ -69,7 +69,7 @@ const (
 // enabled subcharts.
 func ExternalSchema(p chart.Part) string {
 	if ref := helmsdk.RefusedRef(p.Schema); ref != "" {
-		return fmt.Sprintf("values.schema.json refers to %q, which Helm refuses", urlmask.URL(ref))
+		return fmt.Sprintf("values.schema.json refers to the remote schema %q, which is not allowed", urlmask.URL(ref))
 	}
 	for _, sub := range p.Parts {
 		if clause := ExternalSchema(sub); clause != "" {

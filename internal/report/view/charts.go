@@ -92,7 +92,7 @@ func (v View) ChartPlan(p *environments.Plan) *report.Report {
 		rest.Line("Fields that are random in each render were not compared in %s (-o wide).", finding.Count(random, "environment"))
 	}
 	if objects := sumObjects(p.Compared, func(c environments.Compared) *finding.Objects { return c.Objects }); objects != nil {
-		rest.Line("%s", objectCounts(objects))
+		rest.Lines = append(rest.Lines, objectCounts(objects)...)
 	}
 	verdict := p.Subject + ": " + finding.Count(len(p.Edits), "edit") + "."
 	if p.Compared != nil {

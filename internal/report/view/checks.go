@@ -86,7 +86,7 @@ func (v View) compared(d *drift.Report) (g report.Group) {
 		g.Line("A schema is missing, so the charts' default values were compared.")
 	}
 	if objects := sumObjects(d.Apps, func(a drift.AppReport) *finding.Objects { return a.Objects }); objects != nil {
-		g.Line("%s", objectCounts(objects))
+		g.Lines = append(g.Lines, objectCounts(objects)...)
 	}
 	var unjudged []string
 	for _, a := range d.Apps {

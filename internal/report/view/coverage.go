@@ -13,27 +13,29 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// Coverage says how many apps validate has rendered, and how many objects it has checked. The summary counts
+// Coverage returns lines that say how many apps validate has rendered, and how many objects it has checked. The summary counts
 // the failed renders too, but not the unchecked apps.
-func Coverage(s finding.Summary, failedRenders, uncheckedApps int) string {
-	var apps, objects string
+func Coverage(s finding.Summary, failedRenders, uncheckedApps int) (lines []string) {
 	if total := s.Apps + uncheckedApps; total > 0 {
-		apps = fmt.Sprintf("Rendered %d of %s.", s.Rendered-failedRenders, finding.Count(total, "app"))
+		apps := fmt.Sprintf("Rendered %d of %s.", s.Rendered-failedRenders, finding.Count(total, "app"))
+		if uncheckedApps > 0 {
+			apps += " " + finding.Count(uncheckedApps, "app") + " could not be checked."
+		}
+		lines = append(lines, apps)
 	}
-	if uncheckedApps > 0 {
-		apps += " " + finding.Count(uncheckedApps, "app") + " could not be checked."
+	if s.Objects == nil {
+		return lines
 	}
-	if s.Objects != nil {
-		objects = objectCounts(s.Objects)
+	lines = append(lines, objectCounts(s.Objects)...)
+	if s.Objects.Unchecked[dryrun.NoDefinition] > 0 {
+		lines = append(lines, "To check custom resources, pass their CRDs with -f.")
 	}
-	if s.Objects != nil && s.Objects.Unchecked[dryrun.NoDefinition] > 0 {
-		objects += " " + supplyDefinitions
-	}
-	return phrase.Join(" ", apps, objects)
+	return lines
 }
 
-// objectCounts gives the reasons of unchecked objects, the most frequent first.
-func objectCounts(o *finding.Objects) string {
+// objectCounts returns a line that counts the checked objects. If some were not checked, a second line gives the reasons, the most
+// frequent first.
+func objectCounts(o *finding.Objects) []string {
 	reasons := slices.SortedFunc(maps.Keys(o.Unchecked), func(a, b string) int {
 		return cmp.Or(o.Unchecked[b]-o.Unchecked[a], strings.Compare(a, b))
 	})
@@ -42,14 +44,14 @@ func objectCounts(o *finding.Objects) string {
 		total += o.Unchecked[reason]
 		reasons[i] = uncheckedObjects(o.Unchecked[reason], reason)
 	}
-	text := fmt.Sprintf("Checked %d of %s as an API server would.", o.Checked, finding.Count(total, "object"))
+	checked := fmt.Sprintf("Checked %d of %s as an API server would.", o.Checked, finding.Count(total, "object"))
 	if o.Checked == 0 && total > 0 {
-		text = "Checked 0 of " + finding.Count(total, "object") + "."
+		checked = "Checked 0 of " + finding.Count(total, "object") + "."
 	}
-	if len(reasons) > 0 {
-		text += " Skipped " + phrase.And(reasons, len(reasons)) + "."
+	if len(reasons) == 0 {
+		return []string{checked}
 	}
-	return text
+	return []string{checked, "Skipped " + phrase.And(reasons, len(reasons)) + "."}
 }
 
 // uncheckedObjects counts the objects that were not checked for one reason, as in "2 CRDs".
@@ -59,7 +61,7 @@ func uncheckedObjects(count int, reason string) string {
 	case syncrisk.IsDefinition:
 		return finding.Count(count, "CRD")
 	case dryrun.NoDefinition:
-		return finding.Count(count, "custom resource") + " without a CRD"
+		return finding.Count(count, "custom resource") + " with a missing CRD"
 	case dryrun.NoValidation:
 		return objects + " of an unsupported kind"
 	case dryrun.OnlyMetadata:
@@ -67,6 +69,3 @@ func uncheckedObjects(count int, reason string) string {
 	}
 	return objects + " (" + reason + ")"
 }
-
-// supplyDefinitions follows a count of objects that lack a CRD, in the commands that take -f.
-const supplyDefinitions = "To check custom resources, pass their CRDs with -f."

@@ -113,11 +113,11 @@ func Diff(c *compare.Report, diffs report.Group) *report.Report {
 	}
 	words := map[compare.Result]string{
 		compare.Differs: "differing from the cluster", compare.New: "not in the cluster",
-		compare.Unknown: "could not be compared", compare.Same: "matching the cluster",
+		compare.Unknown: "not compared", compare.Same: "matching the cluster",
 	}
-	verdict := tally(c.Apps, "app", func(a compare.App) string { return words[a.Result] })
+	r := newReport(tally(c.Apps, "app", func(a compare.App) string { return words[a.Result] }), findings, diffs, notes)
 	if len(c.OnlyLive) > 0 {
-		verdict += " Only in the cluster: " + phrase.List(c.OnlyLive, report.Few) + "."
+		r.AddDetails("The cluster has other apps, which are not in git: " + phrase.List(c.OnlyLive, report.Few) + ".")
 	}
-	return newReport(verdict, findings, diffs, notes)
+	return r
 }

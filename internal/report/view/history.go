@@ -41,12 +41,20 @@ func (v View) History(h *valuehistory.Report, since string) *report.Report {
 	return r
 }
 
+// subjectLine labels the subject of a commit, which would otherwise read like an instruction. It returns "" if there is none.
+func subjectLine(c valuehistory.Commit) string {
+	if c.Subject == "" {
+		return ""
+	}
+	return "Commit message: " + strings.TrimSuffix(c.Subject, " [ci skip]")
+}
+
 // precedingChange names the newest change before the period of --since. The group is empty for nil.
 func precedingChange(preceding *gitlog.Preceding) (g report.Group) {
 	if preceding == nil {
 		return g
 	}
-	const format = "Commit %.10s is not listed, because it was committed earlier, at %s. It may have been pushed within the --since period."
+	const format = "Commit %.10s (%s) is too old for --since, but it may have been pushed more recently."
 	g.Line(format, preceding.ID, preceding.Arrived.Local().Format(minuteLayout))
 	return g
 }
@@ -151,7 +159,7 @@ func shortCommit(id string) string { return fmt.Sprintf("%.10s", id) }
 
 // reasons returns the lines that say why a commit was made, and what it did apart from changing values.
 func (v View) reasons(e valuehistory.Entry) []string {
-	lines := []string{strings.TrimSuffix(e.Subject, " [ci skip]")}
+	lines := []string{subjectLine(e.Commit)}
 	lines = append(lines, strings.Split(v.pick(phrase.Cut(e.Body, maxReason), e.Body), "\n\n")...)
 	if e.Submitter != "" {
 		lines = append(lines, "Submitted by "+e.Submitter+".")

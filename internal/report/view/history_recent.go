@@ -21,7 +21,7 @@ func (v View) RecentEntries(recent *objecthistory.Recent, from int) *report.Repo
 }
 
 func (v View) recentEntry(e objecthistory.RecentEntry) report.Group {
-	g := report.Group{Title: commitTitle(e.Commit), Lines: []string{e.Subject, "Apps: " + v.list(e.Apps)}}
+	g := report.Group{Title: commitTitle(e.Commit), Lines: []string{subjectLine(e.Commit), "Apps: " + v.list(e.Apps)}}
 	prefixOf := func(app string) string {
 		if len(e.Apps) == 1 {
 			return ""

@@ -21,7 +21,7 @@ func stayingImages(c *appedit.ObjectChange) int {
 
 // mirrorWarnings lists each moved image whose tag no longer follows its chart, and the names that may be images too.
 func mirrorWarnings(c *appedit.ObjectChange) []report.Group {
-	pinned := report.Group{Title: "THIS EDIT ALSO PINS THE TAG: the keys below contain the tag too, so chart upgrades will no longer update it"}
+	pinned := report.Group{Title: "THIS EDIT ALSO PINS THE TAG: each value below includes the image tag, so chart upgrades will no longer update the tag"}
 	for _, image := range c.Moved {
 		if image.PinnedBy != "" {
 			pinned.Row(image.App, image.PinnedBy, image.To)

@@ -92,7 +92,7 @@ func reasonOf(c valuehistory.Commit, app string) string {
 func (v View) answers(title string, items []appedit.ListedOverride) report.Group {
 	g := report.Group{Title: title}
 	for _, same := range group.By(items, func(o appedit.ListedOverride) finding.Advice { return finding.Prose(o.Why) + o.Next }) {
-		names := report.Distinct(same, func(o appedit.ListedOverride) string { return o.App + " " + o.Path })
+		names := report.Distinct(same, func(o appedit.ListedOverride) string { return o.Path + " in " + o.App })
 		g.Answers = append(g.Answers, report.Answer{Problem: v.list(names) + ": " + same[0].Why, Fix: same[0].Next})
 	}
 	return g

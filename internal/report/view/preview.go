@@ -19,7 +19,7 @@ import (
 // was not compared below the changes. A comment also has the restarts and the images there, so that a small diff is on its first screen.
 func (v View) Preview(p *result.Report) *report.Report {
 	p = withLongNames(p)
-	verdict, counts := previewVerdict(p)
+	verdict, details := previewVerdict(p)
 	if v.isComment() {
 		p = withoutUntouched(p)
 	}
@@ -29,12 +29,10 @@ func (v View) Preview(p *result.Report) *report.Report {
 	}
 	errs, rest := splitErrors(slices.DeleteFunc(findings, isManualSync))
 	risks := v.risks(p.Apps)
-	r := &report.Report{Verdict: verdict, Outcome: risks.summary, Failed: len(errs) > 0 || risks.isSevere, RuleURL: report.RuleURL}
+	r := &report.Report{Verdict: verdict, Details: details, Failed: len(errs) > 0 || risks.isSevere, RuleURL: report.RuleURL}
 	r.Doubtful = slices.ContainsFunc(p.Apps, needsLook) || slices.ContainsFunc(rest, mayFail)
 	r.Neutral = p.Incomplete()
-	behindWarning := Behind(p) // set if the preview shows more than a merge would do
-	r.Outcome = phrase.Join(" ", behindWarning, r.Outcome)
-	r.Counts = counts
+	r.AddDetails(Behind(p), risks.summary)
 	const touched, untouched = false, true // whether the change leaves the files of an app alone
 	unknown := []report.Group{v.notCompared(p.Apps, touched), v.changedFiles(p.Apps), {Lines: p.Notes}}
 	changes, anchors := v.changes(p.Apps)
@@ -68,9 +66,9 @@ func mayFail(f finding.Finding) bool {
 	return f.Severity == finding.Warning || slices.Contains([]string{relations.RuleUnknownNamespace, relations.RuleUnknownProject, syncrisk.RuleNoSync}, f.Rule)
 }
 
-// previewVerdict returns the first two lines of a preview, such as "This change deletes the Service shop/web. 2 of 5 apps are affected."
-// and "5 apps: 2 changed, 3 unchanged.". Further sentences of the second count what is unknown or assumed, and the warnings.
-func previewVerdict(p *result.Report) (verdict, counts string) {
+// previewVerdict returns the first line of a preview, such as "This change deletes the Service shop/web. 2 of 5 apps are affected.",
+// and the lines that follow it. The first of these counts the apps and the warnings, and the others say what is unknown or assumed.
+func previewVerdict(p *result.Report) (verdict string, details []string) {
 	apps := group.Where(p.Apps, func(a result.App) bool { return !a.IsFile() && !a.IsUncounted })
 	wordFor := map[result.Result]string{
 		result.Failed:      "failed to render",
@@ -88,13 +86,21 @@ func previewVerdict(p *result.Report) (verdict, counts string) {
 	if n := p.Unchanged + len(appNames(apps, func(a result.App) bool { return a.Result == result.Same })); n > 0 {
 		parts = append(parts, fmt.Sprintf("%d unchanged", n))
 	}
-	caveats := verdictCaveats(p, apps)
-	if len(parts) == 0 {
-		return "No Application was found." + cmp.Or(caveats, " No changed file looks like part of an app."), ""
+	worst := worstEffect(p.Apps)
+	caveats := verdictCaveats(p, apps, len(parts) > 0 && worst.namesPaths)
+	warnings := ""
+	if count := p.Warnings(); count > 0 {
+		warnings = finding.Count(count, "warning") + "."
+	}
+	switch {
+	case len(parts) == 0 && caveats == nil && warnings == "":
+		return "No Application was found. No changed file looks like part of an app.", nil
+	case len(parts) == 0:
+		return phrase.Join(" ", "No Application was found.", warnings), caveats
 	}
 	total := len(apps) + p.Unchanged
-	verdict = phrase.Join(" ", worstEffect(p.Apps)+".", shareOf(apps, total))
-	return verdict, finding.Count(total, "app") + ": " + strings.Join(parts, ", ") + "." + caveats
+	counts := phrase.Join(" ", finding.Count(total, "app")+": "+strings.Join(parts, ", ")+".", warnings)
+	return worst.line(shareOf(apps, total)), slices.Insert(caveats, 0, counts)
 }
 
 // shareOf returns a sentence that counts the apps that change, and those that may, as in "1 of 18 apps is affected, and 2 could not
@@ -120,26 +126,21 @@ func shareOf(apps []result.App, total int) string {
 // isPassedBy reports whether an app was not compared, and the change touches none of its files.
 func isPassedBy(a result.App) bool { return a.Result == result.NotCompared && !a.MayBeAffected() }
 
-// verdictCaveats returns sentences about the edits without effect, what a preview does not know or assumes, and its warnings. Each
-// sentence starts with a space. The given apps are those entries of p that are not mere files.
-func verdictCaveats(p *result.Report, apps []result.App) string {
-	// Reason says why the objects of an app were not compared.
-	differsInUnknownWay := func(a result.App) bool { return a.Reason != "" && a.Result != result.NotCompared }
-	caveats := ""
+// verdictCaveats returns sentences about the edits without effect, and about what a preview does not know or assumes. The given
+// apps are those entries of p that are not mere files. If the first line already names the unknown paths, they get no sentence.
+func verdictCaveats(p *result.Report, apps []result.App, arePathsNamed bool) (caveats []string) {
 	if names := appNames(apps, func(a result.App) bool { return a.Result == result.Same && a.MayBeAffected() }); names != nil {
-		caveats += " The edits do not change the rendered objects of " + View{}.named("app", names) + "."
+		caveats = append(caveats, "Files of "+View{}.named("app", names)+" were edited, but the rendered objects do not change.")
 	}
-	if names := appNames(p.Apps, differsInUnknownWay); names != nil {
-		caveats += " The preview cannot list the affected objects of " + View{}.named("app", names) + "."
+	// Reason says why the objects of an app were not compared.
+	if names := appNames(p.Apps, func(a result.App) bool { return a.Reason != "" && a.Result != result.NotCompared }); names != nil {
+		caveats = append(caveats, "The preview cannot tell which objects change in "+View{}.named("app", names)+".")
 	}
-	if files := appNames(p.Apps, func(a result.App) bool { return a.IsFile() && a.MayBeAffected() }); files != nil {
-		caveats += " The preview could not evaluate the edits to " + View{}.named("path", files) + "."
+	if files := appNames(p.Apps, func(a result.App) bool { return a.IsFile() && a.MayBeAffected() }); files != nil && !arePathsNamed {
+		caveats = append(caveats, "The preview could not evaluate the edits to "+View{}.named("path", files)+".")
 	}
 	if names := appNames(apps, func(a result.App) bool { return a.Assumptions != nil && a.MayBeAffected() }); names != nil {
-		caveats += fmt.Sprintf(" For %s, the preview makes assumptions, which are listed below.", finding.Count(len(names), "app"))
-	}
-	if warnings := p.Warnings(); warnings > 0 {
-		caveats += " " + finding.Count(warnings, "warning") + "."
+		caveats = append(caveats, "The preview of "+finding.Count(len(names), "app")+" relies on assumptions, which are listed below.")
 	}
 	return caveats
 }
@@ -221,7 +222,12 @@ func (v View) assumed(apps []result.App) report.Group {
 		v.addReason(&g, report.Distinct(same, func(u use) string { return u.app }), text)
 	}
 	if i := slices.IndexFunc(apps, func(a result.App) bool { return a.IsAssumed && a.Set == "" && a.MayBeAffected() }); i >= 0 && len(uses) > 0 {
-		v.addReason(&g, []string{apps[i].Name}, result.IgnoreAdvice("this app"))
+		advice := sentenceOf(result.IgnoreAdvice(apps[i].Name))
+		if v.Page { // A line would come before the table.
+			g.Row(apps[i].Name, advice)
+		} else {
+			g.Line("%s", advice)
+		}
 	}
 	return g
 }

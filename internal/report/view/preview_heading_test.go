@@ -14,11 +14,11 @@ func TestHeadingForAnAppThatAlreadyFails(t *testing.T) {
 		return result.App{Name: name, Result: result.Failed, Rendering: rendering, Unproven: unproven, Findings: []finding.Finding{failure}}
 	}
 	for want, apps := range map[string][]result.App{
-		`This change edits prod.yaml of the app "dev", which was already broken: bad YAML`:         {failed("dev", result.FailsAlike, "prod.yaml")},
-		`This change fixes one error of the app "dev", which is still broken: bad YAML`:            {failed("dev", result.FailsLess)},
-		`This change affects the app "dev", which was already broken (like 1 other app): bad YAML`: {failed("dev", result.FailsAlike), failed("qa", result.FailsAlike)},
+		`This change edits prod.yaml of the app "dev", which was already broken. Reason: bad YAML.`:         {failed("dev", result.FailsAlike, "prod.yaml")},
+		`This change fixes one error of the app "dev", which is still broken. Reason: bad YAML.`:            {failed("dev", result.FailsLess)},
+		`This change affects the app "dev", which was already broken (like 1 other app). Reason: bad YAML.`: {failed("dev", result.FailsAlike), failed("qa", result.FailsAlike)},
 	} {
-		if got := worstEffect(apps); got != want {
+		if got := worstEffect(apps).line("It counts the apps."); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
@@ -32,15 +32,21 @@ func TestHeadingHasTheWholeCause(t *testing.T) {
 		return result.App{Name: "dev", Result: result.Changed, Findings: []finding.Finding{f}}
 	}
 	for want, app := range map[string]result.App{
-		`This change breaks the rendering of the app "dev": ` + quoting: {Name: "dev", Result: result.Failed, Findings: []finding.Finding{failure}},
-		`This change may break the rendering of the app "dev": ` + quoting: {
+		`This change breaks the rendering of the app "dev". Reason: ` + quoting + ".": {Name: "dev", Result: result.Failed, Findings: []finding.Finding{failure}},
+		`This change may break the rendering of the app "dev". Reason: ` + quoting + ".": {
 			Name: "dev", Result: result.Failed, Findings: []finding.Finding{failure}, MayNotExist: true,
 		},
-		`Warning for the key "level" of the app "dev": it is unused`:          warned(finding.Finding{Path: "level", Message: "it is unused"}),
-		`Warning for the app "dev": it is unused`:                             warned(finding.Finding{Path: "spec.level", NamesObject: true, Message: "it is unused"}),
-		`Warning for the app "dev": apl-operator keeps reverting an override`: warned(finding.Finding{Rule: "override-reverted", Message: strings.Repeat("long ", maxCause)}),
+		`The effect of the edits to the path "a" is unknown. Reason: nothing reads it.`: {
+			Name: "a", Result: result.NotCompared, Cause: result.CauseUnowned, Reason: "nothing reads it; delete it", Next: "delete it",
+		},
+		`The effect of this change on the app "dev" is unknown. It counts the apps.`: {
+			Name: "dev", Result: result.NotCompared, Reason: strings.Repeat("long ", maxCause),
+		},
+		`The app "dev" has a warning at the key "level". Reason: it is unused.`:          warned(finding.Finding{Path: "level", Message: "it is unused"}),
+		`The app "dev" has a warning. Reason: it is unused.`:                             warned(finding.Finding{Path: "spec.level", NamesObject: true, Message: "it is unused"}),
+		`The app "dev" has a warning. Reason: apl-operator keeps reverting an override.`: warned(finding.Finding{Rule: "override-reverted", Message: strings.Repeat("long ", maxCause)}),
 	} {
-		if got := worstEffect([]result.App{app}); got != want {
+		if got := worstEffect([]result.App{app}).line("It counts the apps."); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

@@ -36,6 +36,9 @@ func gaps(apps []result.App) (links []report.Link) {
 
 // addReason adds what some apps or paths have in common: as a sentence, or on a page as a row of a table.
 func (v View) addReason(g *report.Group, names []string, reason string) {
+	if slices.Equal(names, []string{"."}) { // A lone dot would look like punctuation.
+		names = []string{"(top folder)"}
+	}
 	if !v.Page {
 		g.Line("%s: %s", v.list(names), reason)
 		return

@@ -154,21 +154,21 @@ func TestPreviewHeading(t *testing.T) {
 	warned.Findings = []finding.Finding{{Severity: finding.Warning, Message: "the chart does not read it"}}
 	for want, apps := range map[string][]result.App{
 		"❌ This change deletes the PersistentVolumeClaim shop/web with its data. 2 of 2 apps are affected.": {failed("blog", false), changed(newImage, loss)},
-		`❌ This change breaks the rendering of the app "new": bad YAML.`:                                    {failed("old", true), failed("new", false)},
-		`❌ This change affects the app "old", which was already broken: bad YAML.`:                          {failed("old", true)},
-		"❌ This change breaks a reference in the Deployment shop/web: no ConfigMap a.": {failed("old", true),
+		`❌ This change breaks the rendering of the app "new". Reason: bad YAML.`:                            {failed("old", true), failed("new", false)},
+		`❌ This change affects the app "old", which was already broken. Reason: bad YAML.`:                  {failed("old", true)},
+		"❌ This change breaks a reference in the Deployment shop/web. Reason: no ConfigMap a.": {failed("old", true),
 			changed(object("Deployment", manifest.Changed, syncrisk.Risk{Kind: syncrisk.BrokenReference, Reason: "no ConfigMap a"}))},
-		`❌ The sync of the app "shop" may fail on the Job shop/web: the change modifies an immutable field.`: {
+		`❌ The sync of the app "shop" may fail on the Job shop/web. Reason: the change modifies an immutable field.`: {
 			changed(object("Job", manifest.Changed, syncrisk.Risk{Kind: syncrisk.Immutable, Condition: "if it exists"}))},
-		`⚠️ Warning for the app "shop": the chart does not read it.`:                       {warned},
-		`⚠️ The effect of this change on the app "shop" is unknown: its chart is missing.`: {{Name: "shop", Result: result.NotCompared, Cause: result.CauseUnavailable, Reason: "its chart is missing; pass --fetch", Next: "pass --fetch"}},
-		`ℹ️ The effect of this change on the app "shop" is unknown: it uses a plugin.`:     {{Name: "shop", Result: result.NotCompared, Cause: result.CausePlugin, Reason: "it uses a plugin"}},
-		"⚠️ This change updates the Service shop/web.":                                     {assuming(result.AssumedAPI)},
-		"ℹ️ This change updates the Service shop/web.":                                     {assuming(result.AssumedApplication)},
-		"✅ This change deletes the Service shop/web.":                                      {changed(newImage, pruned)},
-		"✅ This change updates the image web:1 → 2.":                                       {changed(newImage)},
-		"✅ This change adds the Service shop/web and 1 other object.":                      {changed(object("Service", manifest.Added), object("Role", manifest.Changed))},
-		"✅ Nothing changes in the rendered objects of the apps that could be compared.":    {{Name: "shop", Result: result.NotCompared, Reason: "it uses a plugin", Reach: result.NotReached}},
+		`⚠️ The app "shop" has a warning. Reason: the chart does not read it.`:                     {warned},
+		`⚠️ The effect of this change on the app "shop" is unknown. Reason: its chart is missing.`: {{Name: "shop", Result: result.NotCompared, Cause: result.CauseUnavailable, Reason: "its chart is missing; pass --fetch", Next: "pass --fetch"}},
+		`ℹ️ The effect of this change on the app "shop" is unknown. Reason: it uses a plugin.`:     {{Name: "shop", Result: result.NotCompared, Cause: result.CausePlugin, Reason: "it uses a plugin"}},
+		"⚠️ This change updates the Service shop/web.":                                             {assuming(result.AssumedAPI)},
+		"ℹ️ This change updates the Service shop/web.":                                             {assuming(result.AssumedApplication)},
+		"✅ This change deletes the Service shop/web.":                                              {changed(newImage, pruned)},
+		"✅ This change updates the image web:1 → 2.":                                               {changed(newImage)},
+		"✅ This change adds the Service shop/web. The change also updates 1 object.":               {changed(object("Service", manifest.Added), object("Role", manifest.Changed))},
+		"✅ Nothing changes in the rendered objects of the apps that could be compared.":            {{Name: "shop", Result: result.NotCompared, Reason: "it uses a plugin", Reach: result.NotReached}},
 	} {
 		previewed := &result.Report{Apps: apps}
 		heading, _, _ := strings.Cut(report.Markdown(View{Page: true}.Preview(previewed)), "\n")

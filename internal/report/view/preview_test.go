@@ -29,7 +29,7 @@ func TestPreviewStatesAssumptions(t *testing.T) {
 	for format, text := range map[string]string{"text": new(report.Text).Render(r), "Markdown": report.Markdown(r), "HTML": page} {
 		text = strings.ReplaceAll(text, `\`, "")
 		for _, want := range []string{
-			"For 2 apps, the preview makes assumptions, which are listed below.",
+			"The preview of 2 apps relies on assumptions, which are listed below.",
 			"shop, wiki: the preview assumes that the only cluster is the local one; to avoid this guess, pass -f with Secrets",
 		} {
 			if !strings.Contains(text, want) {

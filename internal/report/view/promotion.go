@@ -38,7 +38,7 @@ func downgrades(p appedit.Promotion) report.Group {
 
 // promotionGroups lists the containers without a partner, and the images that come from another repository in the source.
 func promotionGroups(p appedit.Promotion) []report.Group {
-	unpaired := report.Group{Title: "LEFT ALONE: these containers have no match in the source app"}
+	unpaired := report.Group{Title: "SKIPPED: these containers have no match in the source app"}
 	for _, name := range p.Unpaired {
 		unpaired.Row(name.App, name.Object, name.Container)
 	}
@@ -55,8 +55,9 @@ func promotionRemarks(p appedit.Promotion) []string {
 	if p.From == "" {
 		return nil
 	}
+	copied := "The images of " + p.From + " were read from git, and not from a cluster."
 	if p.Assumed {
-		return []string{"The source images are read from git (" + p.From + "). The cluster may run other images, if an Application outside git overrides them."}
+		return []string{copied, "The cluster may run other images, if an Application outside git overrides them."}
 	}
-	return []string{"The source images are read from git (" + p.From + "), and not from a cluster."}
+	return []string{copied}
 }

@@ -6,7 +6,6 @@ import (
 	"strconv"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/reconcileeffect"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/move/reconcile"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
@@ -36,14 +35,14 @@ func (v View) Reconcile(planned reconcileeffect.Result) *report.Report {
 		groups = append(groups, changes...)
 	}
 	r := newReport(counts, append(findings, onlyInEffect(effect, findings)...), groups...)
-	verdict, appCounts := previewVerdict(effect)
+	verdict, details := previewVerdict(effect)
 	if finding.HasError(findings) {
-		r.Counts = phrase.Join(" ", verdict, appCounts)
+		r.AddDetails(verdict)
 	} else {
 		r.Verdict = verdict
-		r.Counts = appCounts
 	}
-	r.Summary = risks.summary
+	r.AddDetails(details...)
+	r.AddDetails(risks.summary)
 	r.Failed = r.Failed || risks.isSevere
 	return r
 }

@@ -31,7 +31,7 @@ func (v View) LatestRelease(h *objecthistory.History) *report.Report {
 	}
 	g := report.Group{Title: commitTitle(entry.Commit), Items: v.effectLines("", entry.Effect)}
 	if entry.Cause != valuehistory.Unknown {
-		g.Line("%s", entry.Subject)
+		g.Line("%s", subjectLine(entry.Commit))
 	}
 	r.Add(g)
 	return r

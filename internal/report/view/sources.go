@@ -90,13 +90,13 @@ func sourcesHeading(list *argoapps.List) *report.Report {
 		return &report.Report{Verdict: fmt.Sprintf("%s. You can change each %s separately, with set or edit.", apps, noun)}
 	case editable == 0:
 		return &report.Report{
-			Verdict: fmt.Sprintf("%s. No %s has a file of its own in this repository.", apps, noun),
-			Summary: "To change a shared file, run kubectl apl set or kubectl apl edit with --file.",
+			Verdict: fmt.Sprintf("%s. In this repository, no %s has a values file or an overlay of its own.", apps, noun),
+			Summary: "To change a shared file, pass --file PATH to the set or edit command.",
 		}
 	}
 	return &report.Report{
-		Verdict: fmt.Sprintf("%s. You can change %d of them with set or edit, because each has a file of its own.", apps, editable),
-		Summary: `"-" means that the app has no file of its own in this repository. To change a shared file, add --file.`,
+		Verdict: fmt.Sprintf("%s. You can change %d of them with set or edit, without affecting other apps.", apps, editable),
+		Summary: `"-" marks an app that has only shared files in this repository. To change a shared file, add --file PATH.`,
 	}
 }
 
@@ -105,7 +105,7 @@ func AssumedApps(count int, listedBy string) string {
 	if count == 0 {
 		return ""
 	}
-	return fmt.Sprintf("The repository also has files for %s without a known Application; use %s for a list.", finding.Count(count, "app"), listedBy)
+	return fmt.Sprintf("Found files for %s, but no Application that deploys them. For a list, use %s.", finding.Count(count, "more app"), listedBy)
 }
 
 // SourceTable returns a row for each app.

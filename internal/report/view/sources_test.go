@@ -29,7 +29,7 @@ func TestSourcesSayWhatCanBeChanged(t *testing.T) {
 	own, shared := argoapps.Listed{App: "web", EditFile: "web.yaml"}, argoapps.Listed{App: "blog"}
 	for want, list := range map[string]argoapps.List{
 		"1 app. You can change it with set or edit.":                                      {Items: []argoapps.Listed{own}},
-		"1 app. No app has a file of its own in this repository.":                         {Items: []argoapps.Listed{shared}},
+		"1 app. In this repository, no app has a values file or an overlay of its own.":   {Items: []argoapps.Listed{shared}},
 		"No Application was found, but the repository has charts or manifests for 1 app.": {Assumed: []argoapps.Listed{shared}},
 	} {
 		if got := (View{}).Sources(&list, 0).Verdict; got != want {

@@ -2,6 +2,7 @@ package view
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -45,8 +46,7 @@ func (v View) Status(s *status.Report) *report.Report {
 	for _, same := range group.By(waiting, func(a status.App) string { return a.Why }) {
 		reasons.Line("%s: %s", v.list(report.Distinct(same, func(a status.App) string { return a.App })), same[0].Why)
 	}
-	verdict += "Migration status of " + tally(s.Apps, "app", func(a status.App) string { return stageWords(a.Stage) })
-	r := newReport(verdict, s.Findings, held, reasons, v.Stages(s.Apps))
+	r := newReport(verdict+stageCounts(s.Apps), s.Findings, held, reasons, v.Stages(s.Apps))
 	r.Outcome = controllerLine(s.Controller)
 	r.Failed = s.Waiting > 0
 	r.Next = slices.Concat(pull, v.nextSteps(waiting))
@@ -63,11 +63,23 @@ func (v View) Status(s *status.Report) *report.Report {
 	return r
 }
 
+// stageCounts returns a sentence that says how far the migration of the apps has got.
+func stageCounts(apps []status.App) string {
+	wordsOf := func(a status.App) string { return stageWords(a.Stage) }
+	switch {
+	case len(apps) == 1:
+		return "Migration status: " + wordsOf(apps[0]) + "."
+	case len(group.By(apps, wordsOf)) == 1:
+		return fmt.Sprintf("Migration status of all %d apps: %s.", len(apps), wordsOf(apps[0]))
+	}
+	return "Migration status of " + tally(apps, "app", wordsOf)
+}
+
 // stageWords returns the words that follow a count of the apps at a stage.
 func stageWords(stage status.Stage) string {
 	words := map[status.Stage]string{
 		status.Inline:    "not migrated",
-		status.Written:   "in git but not synced yet",
+		status.Written:   "committed but not synced yet",
 		status.Adopted:   "reading values from git",
 		status.Leftover:  "with a leftover spec.source",
 		status.HandedOff: "handed off to git",

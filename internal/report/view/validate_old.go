@@ -17,9 +17,9 @@ func AddOldFindings(r *report.Report, summary finding.Summary, old []finding.Fin
 	if summary.Errors+summary.Warnings == 0 {
 		r.Verdict = "PASSED  No new errors or warnings."
 	}
-	title := fmt.Sprintf("%d findings were there before this change", len(old))
+	title := fmt.Sprintf("%d findings already existed before this change", len(old))
 	if len(old) == 1 {
-		title = "1 finding was there before this change"
+		title = "1 finding already existed before this change"
 	}
 	var listed []finding.Finding
 	for _, f := range old {

@@ -193,7 +193,7 @@ func (v View) editRemarks(edits *appedit.Edits) (lines []string) {
 		}
 		mustReportUnchecked := len(objects.Unchecked) > 0 && !isPreviewed // A preview counts the unchecked objects itself.
 		if v.Wide || mustReportUnchecked {
-			lines = append(lines, objectCounts(objects))
+			lines = append(lines, objectCounts(objects)...)
 		}
 	}
 	lines = append(lines, v.newVersions(edits)...)
@@ -218,8 +218,8 @@ func (v View) newVersions(edits *appedit.Edits) []string {
 	if apps == nil || edits.Refused() {
 		return nil
 	}
-	return []string{"Older versions of this plugin and of apl-controller may not read the new overrides.yaml of " + v.named("app", apps) + ". " +
-		"Before you push, upgrade them in your CI and in the cluster."}
+	return []string{"This edit changes the format of overrides.yaml in " + v.named("app", apps) + ", and older releases may be unable to read it. " +
+		"Before you push, upgrade the plugin in your CI, and apl-controller in the cluster."}
 }
 
 // choices describes an edited overrides.yaml: which keys follow the platform, and which keys are left out of the

@@ -46,7 +46,7 @@ func (v View) refusal(edits *appedit.Edits, errors []finding.Finding) string {
 	}
 	switch {
 	case refusing != nil && len(errors) == 0: // Only the lack of a place refuses an edit without an error.
-		return "this edit cannot be limited to " + v.named("app", refusing) + ", because it has no suitable file of its own"
+		return "no file was found that would change only " + v.named("app", refusing)
 	case refusing != nil:
 		counted := "the edit of " + v.named("app", refusing) + " causes " + finding.Count(len(errors), "error")
 		at := " at "

@@ -10,7 +10,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/edit/objects"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/workload"
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -28,7 +27,7 @@ func (v View) Containers(list *objects.ContainerList) *report.Report {
 	r := newReport(verdict+".", nil, v.ContainerTable(list))
 	if assumed := group.Where(list.Items, func(c objects.ListedContainer) bool { return c.Assumed }); len(assumed) > 0 {
 		names := report.Distinct(assumed, func(c objects.ListedContainer) string { return c.App })
-		r.Outcome = "No Application in git deploys " + v.list(names) + ", so the listed workloads may differ from the cluster."
+		r.Outcome = "No Application in git deploys " + v.named("app", names) + ", so the listed workloads may differ from the cluster."
 	}
 	CountLeftOut(r, len(list.LeftOut))
 	return r
@@ -92,9 +91,9 @@ func CountLeftOut(r *report.Report, apps int) {
 	if apps == 0 {
 		return
 	}
-	if len(r.Groups) == 0 { // Counts of zero would look like a result.
-		r.Verdict = ""
+	if len(r.Groups) > 0 { // Counts of zero would look like a result.
+		r.AddDetails(r.Verdict)
 	}
-	r.Verdict = phrase.Join(" ", finding.Count(apps, "app")+" could not be listed.", r.Verdict)
+	r.Verdict = finding.Count(apps, "app") + " could not be listed."
 	r.Failed = true
 }

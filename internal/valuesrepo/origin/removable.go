@@ -114,7 +114,7 @@ func (r *reader) isolated(path values.Path, switches []values.Path) bool {
 func describeLayer(e chart.Entry) string {
 	switch e.Layer {
 	case 0:
-		return "the managed value"
+		return "the value that the platform sets"
 	case 1:
 		return "another custom value"
 	}

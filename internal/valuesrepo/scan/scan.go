@@ -79,7 +79,7 @@ func (s *Scanner) Values(id app.ID, file string, doc *values.Document, above int
 	})
 	if len(doc.Warnings) > 0 || doc.MoreDocuments {
 		r.add(unread(s.detector.Scan(doc.Text()), hits), func(_ secret.Hit, f *finding.Finding) {
-			f.Message += ", in a part of the file that Helm ignores"
+			f.Message += ". Helm ignores this part of the file, but it is still in git"
 		})
 	}
 	return r.findings

@@ -39,7 +39,7 @@ func TestEachSecretOfSeveralDocumentsIsReportedOnce(t *testing.T) {
 			}
 			var got []string
 			for _, f := range scanner.Values(app.ID{Namespace: "shop", Release: "web"}, doc.Name, doc, 0) {
-				if strings.HasSuffix(f.Message, "that Helm ignores") {
+				if strings.HasSuffix(f.Message, "but it is still in git") {
 					got = append(got, "ignored")
 				} else {
 					got = append(got, fmt.Sprint(f.Line))

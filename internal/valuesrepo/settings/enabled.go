@@ -111,7 +111,7 @@ func (f EnabledFlags) IgnoredFlag(id app.ID) (finding.Finding, bool) {
 	reading = f.readAppFlag(flag, reading)
 	warning := finding.Finding{
 		Severity: finding.Warning, App: id.String(), File: layout.ApplicationFile(id),
-		Message: reading.Text + ", but this version of App Platform may ignore that flag, so the app is not removed from git",
+		Message: reading.Text + ". The app stays in git, because this version of App Platform may ignore that setting",
 		Next:    "to keep the app, remove the line that disables it; to remove the app, delete its Applications from git",
 	}
 	if _, isAlways, why := f.AlwaysInstalled(id); isAlways {

@@ -879,7 +879,7 @@ rules:
 - id: values-secret
   severity: error, warning, info
   class: leak, notice
-  meaning: secret in a values file
+  meaning: a values file contains a secret
   cause: >-
     A values file has a plaintext secret in a value, a comment or text that Helm ignores. Anyone who can read the
     repository can read the secret, and it stays in git history. The finding names the `secret-*` rule that matched, and

@@ -76,7 +76,7 @@ rules:
 - id: secret-named-key
   severity: error, info
   class: leak
-  meaning: plaintext value under a secret-like key
+  meaning: a key that is named like a secret has a plaintext value
   cause: >-
     A key such as `password` or `apiToken` has a literal value, or a value nested under a key such as `secrets` looks
     like a secret.

@@ -259,7 +259,7 @@ rules:
 - id: apply-overwrites
   severity: warning
   class: harm
-  meaning: git has changed since your file was rendered
+  meaning: your file may be older than what is in git
   cause: >-
     The file passed to `apply -f` does not match what the app currently renders. The digest of an object is different or
     missing, or the object was rendered from another app. Applying the file can revert a later change.

@@ -65,7 +65,7 @@ rules:
 - id: preview-input
   severity: warning
   class: notice
-  meaning: the preview may use different input than Argo CD
+  meaning: the preview may differ from what Argo CD renders
   cause: >-
     `diff --base` used a cached or substitute chart, or did not check a remote `$ref` in a schema.
   fix: Pass `--fetch` for current charts, and `--schema-dir` for schemas.
@@ -239,7 +239,7 @@ rules:
 - id: list-had-duplicate
   severity: warning
   class: notice
-  meaning: a duplicate list entry may block the change
+  meaning: a duplicate list entry may keep the change from syncing
   cause: >-
     The list had two entries with one name before the change. Client-side apply mishandles such a list: it can leave the old
     value, or remove both entries.
