@@ -36,7 +36,7 @@ func whyReverted(e liveapps.Enforced) string {
 }
 
 func useSetting(e liveapps.Enforced) string {
-	return "remove the override, and set " + e.Setting + " or use the web console"
+	return "set " + e.Setting + " instead, or use the web console"
 }
 
 // NewlyReverted returns a finding for each new override or removal that apl-operator would revert.
