@@ -185,7 +185,7 @@ func TestActionFetchesFromTheHostsOfTheBase(t *testing.T) {
 
 	fromNewHost := app("wiki", other)
 	r := run(fromNewHost, "", false)
-	contains(t, r.log, "give the input args --fetch")
+	contains(t, r.log, "add --fetch to the input args")
 	lacks(t, r.summary, "ConfigMap wiki/wiki")
 	contains(t, run(fromNewHost, " --fetch", true).summary, "ConfigMap wiki/wiki")
 }
