@@ -9,7 +9,6 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/lib/group"
-	"github.com/kubectl-apl/kubectl-apl/internal/model/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
@@ -116,8 +115,13 @@ func omissionOf(apps *graph.Graph, l graph.Ledger, name string) (graph.Omission,
 
 // unowned returns the entry of a path that no known app reads. The next step can be "".
 func unowned(name, why string, next finding.Advice) result.App {
-	reason := phrase.Join("; ", why, next.String())
-	return result.App{Name: name, File: name, Result: result.NotCompared, Cause: result.CauseUnowned, Reason: reason, Next: next}
+	reason := errors.New(why)
+	if next != "" {
+		reason = finding.WithNext(reason, next)
+	}
+	entry := result.App{Name: name, File: name, Result: result.NotCompared, Cause: result.CauseUnowned}
+	entry.SetReason(reason)
+	return entry
 }
 
 func escapingLink(name string) result.App {

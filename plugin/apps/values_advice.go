@@ -70,12 +70,19 @@ func (o *valuesOptions) adviseOnTemplate(edits *appedit.Edits) {
 // stepToLowerFile returns the advice to make an edit in a lower file that it overrides.
 func (o *valuesOptions) stepToLowerFile(file string, edits *appedit.Edits) finding.Advice {
 	step := "to change " + file + " instead, for all apps that read it, "
-	d := o.Decide(edits.Brought())
-	mayWrite := d.Answer == decision.GoOn || o.Asks(d)
-	if o.apply && mayWrite {
+	if o.mayWrite(edits) {
 		step += "revert this edit and "
 	}
 	return finding.Prose(step) + o.runWithFile(file, edits)
+}
+
+// mayWrite reports whether this run writes the edit, or asks whether to write it.
+func (o *valuesOptions) mayWrite(edits *appedit.Edits) bool {
+	if !o.apply {
+		return false
+	}
+	d := o.Decide(edits.Brought())
+	return d.Answer == decision.GoOn || o.Asks(d)
 }
 
 // stepsToNameFile returns a command with --file for each place that can take a refused edit.

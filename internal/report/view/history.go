@@ -46,8 +46,11 @@ func subjectLine(c valuehistory.Commit) string {
 	if c.Subject == "" {
 		return ""
 	}
-	return "Commit message: " + strings.TrimSuffix(c.Subject, " [ci skip]")
+	return "Commit message: " + subjectOf(c)
 }
+
+// subjectOf returns the subject of a commit without the marker that is meant for apl-operator.
+func subjectOf(c valuehistory.Commit) string { return strings.TrimSuffix(c.Subject, " [ci skip]") }
 
 // precedingChange names the newest change before the period of --since. The group is empty for nil.
 func precedingChange(preceding *gitlog.Preceding) (g report.Group) {

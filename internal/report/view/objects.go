@@ -163,7 +163,7 @@ func (v View) fieldKey(key objects.FieldKey, field string) report.Group {
 	case key.Uncommitted:
 		g.Line("It is not committed.")
 	case key.LastChange != nil:
-		g.Line("%s", phrase.Join(": ", commitTitle(*key.LastChange), strings.TrimSuffix(key.LastChange.Subject, " [ci skip]")))
+		g.Line("%s", phrase.Join(": ", commitTitle(*key.LastChange), subjectOf(*key.LastChange)))
 	}
 	for _, hidden := range key.Hides {
 		g.Line("It overrides %s in %s.", v.value(hidden.Value), View{Wide: true}.Origin(hidden.Origin))

@@ -73,7 +73,7 @@ func (v View) OverrideTable(list *appedit.OverrideList) report.Group {
 // reasonOf returns the reason for a commit. For a commit of the values command, that is the text that the user gave
 // with -m. For any other commit, it is the subject.
 func reasonOf(c valuehistory.Commit, app string) string {
-	subject := strings.TrimSuffix(c.Subject, " [ci skip]")
+	subject := subjectOf(c)
 	// The values command writes the subject "... of APP: REASON", or "... of APP" with the reason as the first paragraph.
 	if _, reason, found := strings.Cut(subject, " of "+app+": "); found {
 		return reason

@@ -70,11 +70,30 @@ func mayFail(f finding.Finding) bool {
 // and the lines that follow it. The first of these counts the apps and the warnings, and the others say what is unknown or assumed.
 func previewVerdict(p *result.Report) (verdict string, details []string) {
 	apps := group.Where(p.Apps, func(a result.App) bool { return !a.IsFile() && !a.IsUncounted })
+	warnings := ""
+	if count := p.Warnings(); count > 0 {
+		warnings = finding.Count(count, "warning") + "."
+	}
+	parts := countsByResult(apps, p.Unchanged)
+	if len(parts) == 0 {
+		caveats := verdictCaveats(p, apps, false)
+		if caveats == nil && warnings == "" {
+			return "No Application was found. No changed file looks like part of an app.", nil
+		}
+		return phrase.Join(" ", "No Application was found.", warnings), caveats
+	}
+	worst := worstEffect(p.Apps)
+	total := len(apps) + p.Unchanged
+	counts := phrase.Join(" ", finding.Count(total, "app")+": "+strings.Join(parts, ", ")+".", warnings)
+	return worst.line(shareOf(apps, total)), append([]string{counts}, verdictCaveats(p, apps, worst.namesPaths)...)
+}
+
+// countsByResult returns words such as "2 changed" for each result that occurs. unchanged counts the apps that have no entry.
+func countsByResult(apps []result.App, unchanged int) (parts []string) {
 	wordFor := map[result.Result]string{
 		result.Failed:      "failed to render",
 		result.NotCompared: "not compared",
 	}
-	var parts []string
 	for _, outcome := range []result.Result{result.Failed, result.Changed, result.Added, result.Removed, result.NotCompared} {
 		if n := len(appNames(apps, func(a result.App) bool { return a.Result == outcome && !isPassedBy(a) })); n > 0 {
 			parts = append(parts, fmt.Sprintf("%d %s", n, cmp.Or(wordFor[outcome], string(outcome))))
@@ -83,24 +102,10 @@ func previewVerdict(p *result.Report) (verdict string, details []string) {
 	if n := len(appNames(apps, isPassedBy)); n > 0 {
 		parts = append(parts, fmt.Sprintf("%d skipped (no changed files)", n))
 	}
-	if n := p.Unchanged + len(appNames(apps, func(a result.App) bool { return a.Result == result.Same })); n > 0 {
+	if n := unchanged + len(appNames(apps, func(a result.App) bool { return a.Result == result.Same })); n > 0 {
 		parts = append(parts, fmt.Sprintf("%d unchanged", n))
 	}
-	worst := worstEffect(p.Apps)
-	caveats := verdictCaveats(p, apps, len(parts) > 0 && worst.namesPaths)
-	warnings := ""
-	if count := p.Warnings(); count > 0 {
-		warnings = finding.Count(count, "warning") + "."
-	}
-	switch {
-	case len(parts) == 0 && caveats == nil && warnings == "":
-		return "No Application was found. No changed file looks like part of an app.", nil
-	case len(parts) == 0:
-		return phrase.Join(" ", "No Application was found.", warnings), caveats
-	}
-	total := len(apps) + p.Unchanged
-	counts := phrase.Join(" ", finding.Count(total, "app")+": "+strings.Join(parts, ", ")+".", warnings)
-	return worst.line(shareOf(apps, total)), slices.Insert(caveats, 0, counts)
+	return parts
 }
 
 // shareOf returns a sentence that counts the apps that change, and those that may, as in "1 of 18 apps is affected, and 2 could not

@@ -26,7 +26,7 @@ func Accepted(p *result.Report, blocking []finding.Finding) (g report.Group) {
 		}
 	}
 	for _, same := range group.By(group.Where(blocking, isUnchecked), func(f finding.Finding) finding.Advice { return f.Next }) {
-		g.Line("The change could not be checked for %s. %s", "the "+phrase.AllNamed("app", appsOf(same), report.Few), sentenceOf(same[0].Next.String()))
+		g.Line("The change could not be checked for the %s. %s", phrase.AllNamed("app", appsOf(same), report.Few), sentenceOf(same[0].Next.String()))
 	}
 	if settings := SettingsToAccept(p, blocking); settings != "" {
 		g.Line("To pass the check anyway, add this line to .apl.yaml in the same change:")

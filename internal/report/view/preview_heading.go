@@ -43,8 +43,8 @@ func (h heading) line(counts string) string {
 	return h.words + ". Reason: " + cause + "."
 }
 
-// worstEffect returns the heading of a preview. What breaks or is lost
-// comes first, then what is doubtful or unknown, and then what the change simply does.
+// worstEffect returns the heading of a preview. What breaks or is lost comes first, then what is doubtful or unknown, and then
+// what the change simply does.
 func worstEffect(apps []result.App) heading {
 	noEffect := "Nothing changes in the rendered objects"
 	if slices.ContainsFunc(apps, isPassedBy) || slices.ContainsFunc(apps, result.App.IsOldFailure) {
@@ -139,7 +139,7 @@ func findingHeading(apps []result.App, label string, isSelected func(finding.Fin
 			if len(f.Message) > maxCause {
 				f.Message = meaningOf(f)
 			}
-			return heading{words: "The " + phrase.Named("app", a.Name) + " has " + label + atKey(f), cause: f.Message}
+			return heading{words: phrase.Named("The app", a.Name) + " has " + label + atKey(f), cause: f.Message}
 		}
 	}
 	return heading{}
@@ -184,20 +184,16 @@ func objectHeading(apps []result.App) heading {
 		return heading{}
 	}
 	first := objects[max(0, slices.IndexFunc(objects, func(o result.Object) bool { return !relabelledOnly(o) }))]
-	byChange := group.By(objects, func(o result.Object) manifest.Change { return o.Change })
 	verbs := map[manifest.Change]string{manifest.Changed: "updates ", manifest.Added: "adds ", manifest.Removed: "orphans "}
 	opening := "This change " + verbs[first.Change]
 	if first.Change == manifest.Removed { // It has no risk of pruning, so it stays.
 		opening = "After this change, Argo CD no longer manages "
 	}
-	var words string
+	unlikeFirst := group.Where(objects, func(o result.Object) bool { return o.Change != first.Change })
+	words := andMore(opening+theObject(first), len(objects)-len(unlikeFirst), "object")
 	var others []string
-	for _, same := range byChange {
-		if change := same[0].Change; change == first.Change {
-			words = andMore(opening+theObject(first), len(same), "object")
-		} else {
-			others = append(others, verbs[change]+finding.Count(len(same), "object"))
-		}
+	for _, same := range group.By(unlikeFirst, func(o result.Object) manifest.Change { return o.Change }) {
+		others = append(others, verbs[same[0].Change]+finding.Count(len(same), "object"))
 	}
 	if others != nil {
 		words += ". The change also " + phrase.And(others, len(others))

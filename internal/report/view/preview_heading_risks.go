@@ -119,7 +119,7 @@ func (e effect) words() string {
 	case syncrisk.LimitRange:
 		return "The cluster " + will + " reject the new pods of " + e.subjectInApp()
 	case syncrisk.Conflict:
-		return "The " + phrase.Named("app", e.app.Name) + " " + will + " compete with another app for " + e.subject()
+		return phrase.Named("The app", e.app.Name) + " " + will + " compete with another app for " + e.subject()
 	}
 	verb, rest := e.predicate()
 	if !e.isCertain() {

@@ -86,7 +86,7 @@ func otherResourcesCell(amounts map[string]string) string {
 	return orDash(strings.Join(entries, ","))
 }
 
-// CountLeftOut begins the verdict of a list with the number of apps that it lacks, if there are any.
+// CountLeftOut makes the number of apps that a list lacks its verdict, if there are any. The previous verdict becomes a detail.
 func CountLeftOut(r *report.Report, apps int) {
 	if apps == 0 {
 		return
